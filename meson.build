@@ -106,7 +106,7 @@ xxhash_dep = declare_dependency(
   dependencies: xxhash_lib_dep.partial_dependency(compile_args: true, includes: true),
   compile_args: get_option('optimization') == 'g' and hot == [] ? ['-DXXH_NO_INLINE_HINTS=1'] : [])
 json_dep = dependency('nlohmann_json', include_type: 'system')
-# MD5 and SHA-1 (Nettle) and CRC-32 (zlib), as deployed rings use them.
+# SHA-1 (Nettle) and CRC-32 (zlib), as deployed rings use them.
 nettle_dep = dependency('nettle', include_type: 'system')
 zlib_dep = dependency('zlib', include_type: 'system')
 threads_dep = dependency('threads')
@@ -127,21 +127,13 @@ opendht_dep = no_dep
 if not within and get_option('b_sanitize') == 'none'
   opendht_dep = dependency('opendht', version: ['>=2.4', '<3'], include_type: 'system', required: false)
 endif
-# Without libyaml, compose files are read as JSON only.
-yaml_dep = dependency('yaml-0.1', required: false, include_type: 'system')
-# Without libnghttp2, diagrams show HTTP/2 and gRPC messages without their paths and methods.
-nghttp2_dep = dependency('libnghttp2', required: false, include_type: 'system')
-# Without libunistring, diagrams may break Chinese and Japanese lines before punctuation. It has no pkg-config file.
-has_unistring = fs.is_file('/usr/include/unilbrk.h') or cpp.has_header('unilbrk.h')
-unistring_dep = has_unistring ? cpp.find_library('unistring', required: false) : no_dep
-# Without libarchive, container images must be unpacked directories.
-archive_dep = dependency('libarchive', required: false, include_type: 'system')
-# Without Lua, the store refuses scripts. This is Debian's C++ build of it, which reports errors as exceptions.
-lua_dep = dependency('lua5.1-c++', required: false, include_type: 'system')
-# Without PCRE2, scenarios cannot have patterns for the lines that binaries print.
-pcre2_dep = dependency('libpcre2-8', required: false, include_type: 'system')
-# Without pugixml, the JUnit reports of test suites cannot be read.
-pugixml_dep = dependency('pugixml', required: false, include_type: 'system')
+yaml_dep = dependency('yaml-0.1', include_type: 'system')
+nghttp2_dep = dependency('libnghttp2', include_type: 'system')
+unistring_dep = cpp.find_library('unistring')  # it has no pkg-config file
+archive_dep = dependency('libarchive', include_type: 'system')
+lua_dep = dependency('lua5.1-c++', include_type: 'system')  # Debian's C++ build, which reports errors as exceptions
+pcre2_dep = dependency('libpcre2-8', include_type: 'system')
+pugixml_dep = dependency('pugixml', include_type: 'system')
 
 # Unmodified binaries, and with them Maelstrom's tests and the labs, need Linux on x86-64.
 has_programs = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'

@@ -115,10 +115,10 @@ require_tools() {
 # since.
 optional_libraries() {
   local library package
-  for library in raft libmemcached opendht yaml-0.1 libpcre2-8 libnghttp2 libarchive lua5.1-c++ pugixml; do
+  for library in raft libmemcached opendht; do
     printf '%s\n' "$library $(pkg-config --modversion "$library" 2>/dev/null)"
   done
-  for package in libunistring-dev "${packages_test[@]}"; do
+  for package in "${packages_test[@]}"; do
     # shellcheck disable=SC2016
     printf '%s\n' "$package $(dpkg-query -W -f='${Version}' "$package" 2>/dev/null)"
   done

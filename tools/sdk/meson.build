@@ -28,13 +28,8 @@ foreach header : public_headers.stdout().strip().split('\n')
 endforeach
 
 # As words, not as the target: that would ask for the packages of all that it was built with, header-only ones too.
-static_needs = ['fmt', 'libxxhash', 'nettle', 'zlib'] + (yaml_dep.found() ? ['yaml-0.1'] : [])
-static_needs += archive_dep.found() ? ['libarchive'] : []
-static_needs += lua_dep.found() ? ['lua5.1-c++'] : []
-static_needs += nghttp2_dep.found() ? ['libnghttp2'] : []
-static_needs += pugixml_dep.found() ? ['pugixml'] : []
-static_needs += pcre2_dep.found() ? ['libpcre2-8'] : []
-static_libs = get_option('default_library') == 'static' and unistring_dep.found() ? ['-lunistring'] : []
+static_needs = ['fmt', 'libarchive', 'libnghttp2', 'libpcre2-8', 'libxxhash', 'lua5.1-c++', 'nettle', 'pugixml', 'yaml-0.1', 'zlib']
+static_libs = get_option('default_library') == 'static' ? ['-lunistring'] : []
 import('pkgconfig').generate(name: 'orrery', subdirs: ['.', 'orrery'], libraries: ['-L${libdir}', '-lorrery'] + static_libs,
   requires: get_option('default_library') == 'static' ? static_needs : [], extra_cflags: user_flags,
   description: 'Deterministic simulation of distributed systems')

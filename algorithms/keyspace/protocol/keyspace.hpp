@@ -76,7 +76,6 @@ struct Keyspace {
 
   /// A Batch, or a command of kv/commands.hpp, which is treated as a batch of one that does not advance time.
   [[nodiscard]] static bool understands(const Message& command);
-  /// Throws LuaMissing if this build cannot execute the command.
   Message apply(const Message& command);
   /// The replies that apply() would give, if it would not change any key of these transactions. Otherwise nothing.
   [[nodiscard]] std::optional<Answers> read(std::span<const Transaction> transactions, Wall now) const;

@@ -6,14 +6,11 @@ keyspace_sources += files(
   'scan.cpp',
   'scripting.cpp',
 )
-# The implementations of script.hpp.
+# The implementation of script.hpp.
 lua_sources = files(
   'lua/interpreter.cpp',
   'lua/library.cpp',
   'lua/patterns.cpp',
   'lua/rewrite.cpp',
   'lua/sandbox.cpp',
-)
-no_lua_sources = files(
-  'no_lua.cpp',
 )

@@ -235,14 +235,9 @@ Form flush_keys(Words& words, Commands& commands) {
   return one(commands, {Verb::flush});
 }
 
-void require_lua() {
-  if (!has_lua()) throw Refusal("ERR scripts are not available: this member was built without Lua (liblua5.1-0-dev)");
-}
-
 template <Verb verb>
 Form eval(Words& words, Commands& commands) {
   constexpr std::size_t digest_size = 40;
-  require_lua();
   if (verb == Verb::eval_sha && words[1].size() != digest_size) throw Refusal(std::string(no_such_script));
   Command command{.verb = verb, .value = verb == Verb::eval ? std::move(words[1]) : lowered(words[1])};
   command.condition = Condition::reply_room;
@@ -255,7 +250,6 @@ Form eval(Words& words, Commands& commands) {
 }
 
 Form script(Words& words, Commands& commands) {
-  require_lua();
   const std::string action = lowered(words[1]);
   if (action == "load" && words.size() == 3) return one(commands, {Verb::script_load, {}, std::move(words[2])});
   if (action == "exists" && words.size() >= 3) {

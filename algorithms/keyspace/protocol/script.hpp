@@ -1,4 +1,4 @@
-// The interface of the Lua interpreter, which lua/ implements, or no_lua.cpp in a build without Lua. The result of a
+// The interface of the Lua interpreter, which lua/ implements. The result of a
 // script, including whether it exceeds a limit, depends only on its source, its arguments and the replies to its calls.
 #pragma once
 
@@ -7,7 +7,6 @@
 #include <functional>
 #include <optional>
 #include <span>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,13 +30,6 @@ inline constexpr std::string_view too_many_steps =
 inline constexpr std::string_view too_much_memory =
     "ERR the script exceeded the limit of 64 MiB of memory and had no effect";
 
-/// Thrown by a build without Lua when its log contains a script. Skipping the entry would make its keys differ from
-/// those of the other members, so the member must stop.
-class LuaMissing : public std::runtime_error {
- public:
-  using std::runtime_error::runtime_error;
-};
-
 struct ScriptCall {
   std::string_view source;
   std::string_view digest;
@@ -52,12 +44,11 @@ struct ScriptResult {
   bool exceeded_limit = false;
 };
 
-[[nodiscard]] bool has_lua();
 /// The SHA-1 digest in lower-case hexadecimal.
 [[nodiscard]] std::string script_digest(std::string_view source);
-/// Returns an error reply if the script is not valid. Throws LuaMissing.
+/// Returns an error reply if the script is not valid.
 [[nodiscard]] std::optional<std::string> compile_error(std::string_view source);
-/// Runs a script, and deducts its cost from `steps`. REQUIRES: it has no compile_error(). Throws LuaMissing.
+/// Runs a script, and deducts its cost from `steps`. REQUIRES: it has no compile_error().
 [[nodiscard]] ScriptResult run_script(const ScriptCall& call, std::int64_t& steps);
 
 }  // namespace orrery::keyspace

@@ -33,7 +33,6 @@ inline constexpr std::array<SampleScript, 5> sample_scripts{{
     {"exceed_limit", "redis.call('set', KEYS[1], ARGV[1]) redis.call('del', KEYS[2]) pcall(string.rep, 'x', 2^30)"},
 }};
 
-/// The operation `script` is missing in a build without Lua.
 [[nodiscard]] std::vector<OperationSpec> redis_operations();
 [[nodiscard]] WorkloadSpec redis_workload();
 

@@ -12,12 +12,10 @@ namespace {
 constexpr const char* commands_swarm = "scenarios/keyspace/commands-chaos.json";
 
 TEST_CASE("the keyspace agrees with its model under faults and skewed clocks" * tier::slow()) {
-  NEEDS((need::Need{has_lua(), "a build with Lua (liblua5.1-0-dev)"}));
   swarm::comes_through(commands_swarm, "raft.");
 }
 
 TEST_CASE("each seeded bug of the keyspace violates its invariant, and each invariant has one") {
-  NEEDS((need::Need{has_lua(), "a build with Lua (liblua5.1-0-dev)"}));
   CHECK(swarm::finds(commands_swarm, system().mutants, 500) ==
         std::set<std::string>{"keyspace.local_reads", "keyspace.replicas_agree", "keyspace.replies"});
 }

@@ -11,13 +11,11 @@
 #include "algorithms/keyspace/protocol/keyspace.hpp"
 #include "algorithms/keyspace/protocol/resp_replies.hpp"
 #include "algorithms/keyspace/scenario/workload.hpp"
-#include "tests/support/needs.hpp"
 #include "tests/support/tiers.hpp"
 
 namespace orrery::keyspace::redis_commands_test {
 namespace {
 
-need::Need lua_need() { return {has_lua(), "a build with Lua (liblua5.1-0-dev)"}; }
 
 struct RedisStore {
   RedisReplies execute(std::vector<Words> commands) {
@@ -37,7 +35,6 @@ struct RedisStore {
 };
 
 TEST_CASE_FIXTURE(RedisStore, "a script has no access to the machine, the collector, random numbers or libm") {
-  NEEDS(lua_need());
   for (const char* name :
        {"os",      "io",         "debug",        "package",        "require", "dofile",   "loadfile",
         "load",    "loadstring", "print",        "collectgarbage", "gcinfo",  "newproxy", "coroutine",
@@ -51,7 +48,6 @@ TEST_CASE_FIXTURE(RedisStore, "a script has no access to the machine, the collec
 }
 
 TEST_CASE_FIXTURE(RedisStore, "a script sees no address, no inexact power, and nothing of an earlier script") {
-  NEEDS(lua_need());
   CHECK(eval("return {tostring({}), tostring(pairs), tostring(function() end)}") == "[table function function]");
   for (const char* source : {"local t = {} t[{}] = 1", "return {[pairs] = 1}", "local t = {} t[ --[[ ] ]] t] = 1"})
     CHECK_MESSAGE(fails_with(source, "cannot be a table key"), source);
@@ -64,7 +60,6 @@ TEST_CASE_FIXTURE(RedisStore, "a script sees no address, no inexact power, and n
 }
 
 TEST_CASE_FIXTURE(RedisStore, "nothing gets a script around its limits" * tier::slow()) {
-  NEEDS(lua_need());
   for (const char* source : {
            "while true do end",
            "while true do pcall(function() while true do end end) end",
@@ -93,7 +88,6 @@ TEST_CASE_FIXTURE(RedisStore, "nothing gets a script around its limits" * tier::
 }
 
 TEST_CASE_FIXTURE(RedisStore, "the limits leave room for long loops and the largest values") {
-  NEEDS(lua_need());
   CHECK(eval("local sum = 0 for i = 1, 1e6 do sum = sum + i end return sum") == "500000500000");
   CHECK(eval("for i = 1, 1e4 do redis.call('set', 'k' .. i, i) end return #redis.call('keys', 'k*')") == "10000");
   CHECK(eval("local s, sum = ('a'):rep(5000), 0 for i = 1, #s do sum = sum + s:byte(i, i) end return sum") == "485000");
@@ -104,7 +98,6 @@ TEST_CASE_FIXTURE(RedisStore, "the limits leave room for long loops and the larg
 }
 
 TEST_CASE_FIXTURE(RedisStore, "a script that exceeds a limit leaves every key as it was") {
-  NEEDS(lua_need());
   execute({{"set", "long", "1", "ex", "9999999999"}, {"set", "short", "2", "px", "50"}, {"lock", "L", "ann", "900"}});
   const Keyspace before = keys;
   CHECK(eval("redis.call('mset', 'long', 0, 'new', 0, 'L', 0) redis.call('del', 'short') string.rep('x', 2^30)") ==
@@ -115,7 +108,6 @@ TEST_CASE_FIXTURE(RedisStore, "a script that exceeds a limit leaves every key as
 }
 
 TEST_CASE_FIXTURE(RedisStore, "the scripts of a transaction share one budget, and a batch ends when it has used one") {
-  NEEDS(lua_need());
   const Words costly{"eval", "string.rep('', 12e6) return 1", "0"};
   CHECK(replies_text(execute({costly, costly})) == fmt::format("1 ; {}", too_many_steps));
   const Transaction one = Translation({RedisRequest::Kind::single, {costly}}).transaction;
@@ -129,14 +121,12 @@ TEST_CASE_FIXTURE(RedisStore, "the scripts of a transaction share one budget, an
 }
 
 TEST_CASE("a script is not started once its transaction has no steps left") {
-  NEEDS(lua_need());
   std::int64_t steps = -1;
   CHECK(run_script({"return 1", "", {}, {}, {}}, steps).reply == resp::error(too_many_steps));
   CHECK(steps == -1);
 }
 
 TEST_CASE_FIXTURE(RedisStore, "a batch with replies of unpredictable size ends when they have reached 1 MiB") {
-  NEEDS(lua_need());
   const std::string large(400'000, 'x');
   call({"set", large, large});
   const auto transaction_of = [](Words words) {
@@ -158,7 +148,6 @@ TEST_CASE_FIXTURE(RedisStore, "a batch with replies of unpredictable size ends w
 }
 
 TEST_CASE("a script costs the same steps on every run, and as many as in earlier versions") {
-  NEEDS(lua_need());
   const std::string source =
       "local t = {} for i = 1, 500 do t['k' .. i] = {i} t['k' .. i % 97] = nil end "
       "local all = {} for k in pairs(t) do table.insert(all, (k:gsub('%d', '%0%0'))) end "
@@ -175,7 +164,6 @@ TEST_CASE("a script costs the same steps on every run, and as many as in earlier
 }
 
 TEST_CASE_FIXTURE(RedisStore, "the cache evicts the oldest scripts of EVAL, and none of SCRIPT LOAD") {
-  NEEDS(lua_need());
   const std::string loaded = call({"script", "load", "return -1"});
   for (std::uint64_t script = 0; script <= evaluated_scripts_max; ++script) eval(fmt::format("return {}", script));
   CHECK(call({"script", "exists", loaded, script_digest("return 0"), script_digest("return 1")}) == "[1 0 1]");

@@ -112,10 +112,6 @@ class Store(Kept28a3d85):
             time.sleep(0.02)
 
     def test_the_scripts_in_the_log_have_the_same_effects(self) -> None:
-        empty = self.directory / "empty"
-        empty.mkdir()
-        reply = request(self.serve(empty), "SCRIPT FLUSH")
-        needs.that("without Lua" not in str(reply), "a build with Lua (liblua5.1-0-dev)")
         self.unpack("serve-scripts.tar.gz")
         self.assertFalse((self.directory / "orrery-n1/checkpoint").exists())  # so every script runs again
         port = self.serve(self.directory)

@@ -1,4 +1,4 @@
-# Converts Compose files to nodes. YAML needs libyaml; JSON is always supported.
+# Converts Compose files to nodes.
 compose_sources = files(
   'clients.cpp',
   'compose.cpp',
@@ -20,6 +20,6 @@ compose_sources = files(
   'service.cpp',
   'service_keys.cpp',
   'values.cpp',
+  'yaml.cpp',
   has_programs ? 'service_images.cpp' : 'no_service_images.cpp',
-  yaml_dep.found() ? 'yaml.cpp' : 'no_yaml.cpp',
 )

@@ -77,13 +77,9 @@ void fill_in_document(JsonValue& document, ProjectScope& scope) {
   }
 }
 
-std::vector<JsonValue> read_documents(const ComposeFile& file, YamlReader read_yaml) {
+std::vector<JsonValue> read_documents(const ComposeFile& file) {
   if (trimmed(file.text).starts_with('{')) return {scenario::read_json(file.name, file.text)};
-  if (read_yaml != nullptr) return read_yaml(file.name, file.text);
-  throw BadInput(
-      fmt::format("{0}: this program was built without libyaml (on Debian: libyaml-dev); convert the file to JSON "
-                  "instead: docker compose -f {0} config --format json | {1} new NAME --programs -",
-                  file.name, program_name()));
+  return read_yaml(file.name, file.text);
 }
 
 ComposeFile referenced_file(const JsonValue& reference, const fs::path& folder) {
@@ -130,7 +126,7 @@ class ModelLoader {
   ComposeModel load() {
     name_project();
     for (const ComposeFile& file : input_.files)
-      for (JsonValue& document : read_documents(file, input_.read_yaml))
+      for (JsonValue& document : read_documents(file))
         add_file(parse(std::move(document), input_.folder));
     const Variables& variables = model_.scope.variables;
     model_.used_variables.insert(variables.used().begin(), variables.used().end());
@@ -150,7 +146,7 @@ class ModelLoader {
     Variables& variables = model_.scope.variables;
     std::string name = (fs::absolute(input_.folder) / "").lexically_normal().parent_path().filename().string();
     for (const ComposeFile& file : input_.files)
-      for (JsonValue& document : read_documents(file, input_.read_yaml))
+      for (JsonValue& document : read_documents(file))
         if (JsonValue* const written = document.members.value_of("name")) {
           fill_in(*written, variables);
           if (!written->text.empty()) name = written->text;
@@ -172,7 +168,7 @@ class ModelLoader {
   /// Reads a file that `extends` names, with its documents merged.
   ParsedFile parse_extended(const ComposeFile& file) {
     ParsedFile whole{{}, {}, fs::path(file.name).parent_path()};
-    for (JsonValue& document : read_documents(file, input_.read_yaml)) {
+    for (JsonValue& document : read_documents(file)) {
       const ParsedFile part = parse(std::move(document), whole.folder);
       for (const KeyPath& path : part.tagged) erase_at_path(whole.document, path);
       merge_compose_file(whole.document, part.document);
@@ -219,7 +215,7 @@ class ModelLoader {
   [[nodiscard]] ComposeInput included_input(const JsonValue& entry) const {
     const bool is_long = entry.is(JsonValue::Kind::object);
     if (is_long) check_mapping(entry, "`include`", "env_file path project_directory");
-    ComposeInput input{{}, {}, {}, input_.read_yaml};
+    ComposeInput input{};
     for (const JsonValue* path : each_of(is_long ? scenario::given(entry, "path") : &entry))
       input.files.push_back(referenced_file(*path, input_.folder));
     if (input.files.empty()) throw BadScenario(entry.error("expected the \"path\" of a Compose file"));

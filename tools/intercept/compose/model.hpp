@@ -24,7 +24,6 @@ struct ComposeInput {
   std::vector<ComposeFile> files;        ///< at least one; later ones override earlier ones
   std::filesystem::path folder;          ///< the project directory, to which their paths are relative
   std::vector<std::string> env_files{};  ///< empty: `.env` in `folder`
-  YamlReader read_yaml = yaml_reader();
 };
 
 /// A project has a directory and variables of its own, even if another project includes it.

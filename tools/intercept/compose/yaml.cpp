@@ -237,13 +237,11 @@ class YamlStream {
   std::size_t bytes_ = 0;
 };
 
+}  // namespace
+
 std::vector<JsonValue> read_yaml(std::string file, std::string_view text) {
   const std::string plain = with_plain_anchors(std::string(text));
   return YamlStream(std::move(file), plain).read();
 }
-
-}  // namespace
-
-YamlReader yaml_reader() { return read_yaml; }
 
 }  // namespace orrery::tools

@@ -16,9 +16,6 @@ inline constexpr std::string_view override_tag = "!override";
 /// Returns the documents of a text, at least one. Unquoted scalars are always strings, so `0022` and `yes` stay as
 /// written, and `True` becomes `true`; only `null`, `~` and an empty value are null. Aliases are copied, and the
 /// members of a merge key (`<<`) are added to its siblings. `file` is used only in messages. Throws BadScenario.
-using YamlReader = std::vector<scenario::JsonValue> (*)(std::string file, std::string_view text);
-
-/// Null where this program was built without libyaml.
-[[nodiscard]] YamlReader yaml_reader();
+[[nodiscard]] std::vector<scenario::JsonValue> read_yaml(std::string file, std::string_view text);
 
 }  // namespace orrery::tools

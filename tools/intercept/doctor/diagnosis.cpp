@@ -15,7 +15,6 @@
 
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/needed_programs.hpp"
-#include "tools/intercept/images/archives.hpp"
 #include "tools/intercept/images/cache.hpp"
 #include "tools/intercept/images/engines.hpp"
 #include "tools/intercept/images/fetch.hpp"
@@ -194,13 +193,6 @@ std::vector<Check> diagnose() {
   check_machine(checks);
   check_interception(checks);
   check_sandbox(checks);
-  if (image_store::has_libarchive())
-    checks.push_back({"libarchive", Verdict::ok, "can unpack layers"});
-  else
-    checks.push_back({"libarchive",
-                      Verdict::no_images,
-                      "this build can use only images that are unpacked directories",
-                      {"install the package libarchive-dev, and build Orrery again"}});
   checks.push_back(check_cache());
   checks.push_back(check_fetching());
   return checks;

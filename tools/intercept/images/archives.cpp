@@ -130,18 +130,25 @@ la_ssize_t append_to_string(archive* /*handle*/, void* text, const void* bytes, 
   return static_cast<la_ssize_t>(size);
 }
 
-}  // namespace
-
-bool has_libarchive() { return true; }
-
-ByteStream decompressed(const ByteStream& compressed) {
-  const auto reader = std::make_shared<ArchiveReader>();
+std::shared_ptr<ArchiveReader> open_decompressor(const ByteStream& compressed) {
+  auto reader = std::make_shared<ArchiveReader>();
   archive_read_support_filter_gzip(reader->get());
   archive_read_support_filter_zstd(reader->get());
   archive_read_support_filter_xz(reader->get());
   archive_read_support_filter_bzip2(reader->get());
   archive_read_support_format_raw(reader->get());
   reader->open(compressed);
+  return reader;
+}
+
+}  // namespace
+
+bool is_compressed(const ByteStream& stream) {
+  return archive_filter_code(open_decompressor(stream)->get(), 0) != ARCHIVE_FILTER_NONE;
+}
+
+ByteStream decompressed(const ByteStream& compressed) {
+  const auto reader = open_decompressor(compressed);
   return [reader, ended = reader->next_header() == nullptr]() mutable {
     const std::string_view chunk = ended ? std::string_view() : reader->next_chunk();
     ended = chunk.empty();

@@ -1,5 +1,5 @@
 // Decompresses streams and parses and builds tar archives. Nothing here writes a file. All functions throw BadInput for
-// damaged input, and in a build without libarchive.
+// damaged input.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,8 @@ struct FileEntry {
   std::uint64_t size = 0;
 };
 
-[[nodiscard]] bool has_libarchive();
-inline constexpr const char* without_libarchive =
-    "this program was built without libarchive (on Debian: libarchive-dev); install it and build Orrery again, or use "
-    "a directory from `umoci unpack`";
+/// Whether decompressed() would change the stream, of which this reads the beginning.
+[[nodiscard]] bool is_compressed(const ByteStream& stream);
 
 /// Decompresses gzip, zstd, xz or bzip2.
 [[nodiscard]] ByteStream decompressed(const ByteStream& compressed);

@@ -35,10 +35,11 @@ Blobs Blobs::in_directory(std::string path) {
 }
 
 Blobs Blobs::in_archive(Descriptor file, CacheWriter& writer) {
-  if (is_compressed(file.get(), 0)) {
+  const auto stored = [&] { return file_stream(file.get(), 0, regular_file_size(file).value_or(0)); };
+  if (is_compressed(stored())) {
     Descriptor plain = writer.temporary_file();
     Quota bytes = Quota::of_bytes();
-    write_stream(bytes.metered(decompressed(file_stream(file.get(), 0, regular_file_size(file).value_or(0)))),
+    write_stream(bytes.metered(decompressed(stored())),
                  plain.get());
     file = std::move(plain);
   }

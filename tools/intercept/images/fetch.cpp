@@ -92,7 +92,6 @@ class Fetch {
       reasons_.push_back(fmt::format("it is not in the cache, and {} forbids pulling it", offline_variable));
       fail();
     }
-    if (!has_libarchive()) throw tools::BadInput(without_libarchive);  // before the download
     if (std::optional<ContainerImage> image = pull_with_skopeo()) return std::move(*image);
     for (const char* const engine : engine_programs)
       if (std::optional<ContainerImage> image = pull_with_engine(engine)) return std::move(*image);

@@ -2,7 +2,6 @@
 #include "tools/intercept/images/streams.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstring>
 
@@ -41,15 +40,6 @@ void fail_to_write_cache() {
   throw tools::BadInput(fmt::format("cannot write to the image cache in {}: {}; {}set {} to another directory",
                                     cache_directory(), std::strerror(error),
                                     error == ENOSPC || error == EDQUOT ? "free some space, or " : "", cache_variable));
-}
-
-bool is_compressed(int descriptor, std::uint64_t offset) {
-  std::array<char, 10> bytes{};
-  if (pread(descriptor, bytes.data(), bytes.size(), static_cast<off_t>(offset)) <= 0) return false;
-  const std::string_view start(bytes.data(), bytes.size());
-  const bool is_skippable_zstd_frame = (start[0] & 0xf0) == 0x50 && start.substr(1, 3) == "\x2a\x4d\x18";
-  return start.starts_with("\x1f\x8b\x08") || start.starts_with("\x28\xb5\x2f\xfd") || is_skippable_zstd_frame ||
-         start.starts_with("\3757zXZ") || (start.starts_with("BZh") && start.ends_with("1AY&SY"));
 }
 
 }  // namespace orrery::programs::image_store

@@ -20,7 +20,5 @@ void write_stream(const ByteStream& stream, int descriptor);
 /// Throws BadInput for a failed write to the cache, with errno as the reason.
 [[noreturn]] void fail_to_write_cache();
 
-/// Whether the bytes at `offset` start like gzip, zstd, xz or bzip2.
-[[nodiscard]] bool is_compressed(int descriptor, std::uint64_t offset);
 
 }  // namespace orrery::programs::image_store

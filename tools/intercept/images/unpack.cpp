@@ -61,7 +61,7 @@ void drain(const ByteStream& stream) {
 
 /// Only verifies the layer if `files` is null.
 void read_layer(const OpenBlob& blob, const BlobName& name, const std::string& diff_id, Quota& bytes, FileTree* files) {
-  const bool is_packed = is_compressed(blob.file.get(), blob.offset);
+  const bool is_packed = is_compressed(file_stream(blob.file.get(), blob.offset, blob.size));
   Sha256 stored_hash;
   Sha256 tar_hash;
   ByteStream source = file_stream(blob.file.get(), blob.offset, blob.size);

@@ -11,7 +11,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "algorithms/keyspace/protocol/script.hpp"
 #include "algorithms/keyspace/system.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
@@ -132,8 +131,6 @@ int serve(const ServeFlags& flags, tools::Console& console) {
     log.say("start",
             fmt::format("{} is listening on {}, data directory {}", system.name, address.text(), folder.path_of("")));
     run(host, log, record);
-  } catch (const keyspace::LuaMissing& missing) {
-    throw tools::BadInput(missing.what());
   } catch (const host::Failure& failure) {
     log.say("failure", failure.what());
     return tools::finding;

@@ -1,5 +1,4 @@
 # Diagrams of a run. README.md describes the layers.
-diagrams_args = unistring_dep.found() ? ['-DORRERY_UNISTRING'] : []
 diagrams_sources = files(
   'charts/bars.cpp',
   'charts/chart.cpp',

@@ -5,13 +5,13 @@
 #include <memory>
 #include <new>
 
-#ifdef ORRERY_NGHTTP2
+#ifndef __EMSCRIPTEN__
 #include <nghttp2/nghttp2.h>
 #endif
 
 namespace orrery::traffic {
 
-#ifdef ORRERY_NGHTTP2
+#ifndef __EMSCRIPTEN__
 
 namespace {
 

@@ -1,4 +1,4 @@
-// Decompresses the headers of HTTP/2 (HPACK, RFC 7541). The work is done by libnghttp2, which is optional. Without it,
+// Decompresses the headers of HTTP/2 (HPACK, RFC 7541). The work is done by libnghttp2. In WebAssembly, which lacks it,
 // no header block can be decoded.
 #pragma once
 

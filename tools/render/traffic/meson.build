@@ -1,4 +1,4 @@
-# Decodes the packets of unmodified binaries. The headers of HTTP/2 need libnghttp2.
+# Decodes the packets of unmodified binaries.
 traffic_sources = files(
   'dns.cpp',
   'hpack.cpp',
@@ -9,7 +9,6 @@ traffic_sources = files(
   'redis.cpp',
   'stream_reader.cpp',
 )
-traffic_args = nghttp2_dep.found() ? ['-DORRERY_NGHTTP2'] : []
 # What `orrery run --pcap` needs.
 pcap_sources = files(
   'packets.cpp',

@@ -321,8 +321,6 @@ std::string reply_of_script(lua_State* state, const ScriptCall& call) {
 }  // namespace
 }  // namespace lua
 
-bool has_lua() { return true; }
-
 std::optional<std::string> compile_error(std::string_view source) {
   if (source.size() > script_source_max) return resp::error("ERR too large: a script has 256 KiB at most");
   if (source.starts_with(LUA_SIGNATURE[0])) return lua::compile_error_reply("precompiled chunks are not accepted");

@@ -6,7 +6,6 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
@@ -15,7 +14,6 @@
 namespace orrery::tools::compose_test {
 namespace {
 
-need::Need libyaml() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 bool is_told(const std::vector<LeftOut>& all, std::string_view line) {
   return std::any_of(all.begin(), all.end(), [&](const LeftOut& each) { return text_of(each).starts_with(line); });
@@ -41,7 +39,6 @@ std::string command_of_x(const std::string& service) {
 }
 
 TEST_CASE("a service becomes a command with its directory, environment and names") {
-  NEEDS(libyaml());
   const std::string folder = "tests/data/compose/shop";
   const ProgramNodes programs =
       without_images({{{"compose.yaml", read_file(folder + "/compose.yaml").value()}}, folder});
@@ -63,13 +60,11 @@ TEST_CASE("a service becomes a command with its directory, environment and names
   CHECK_FALSE(is_told(programs.left_out, "`environment`"));
 }
 
-TEST_CASE("the JSON of docker compose config needs no library for YAML") {
+TEST_CASE("the JSON of docker compose config is read") {
   const std::string json = read_file("tests/data/compose/config.json").value();
-  const ProgramNodes programs = without_images({{{"config.json", json}}, ".", {}, nullptr});
+  const ProgramNodes programs = without_images({{{"config.json", json}}, "."});
   CHECK(command_of(programs, "cache") == "exec env 'PRICE=$5' valkey-server --protected-mode no");
   CHECK(read_compose({{{"config.json", json}}, "."}).left_out.empty());
-  CHECK_THROWS_WITH_AS(static_cast<void>(read_compose({{{"c.yaml", "services:"}}, ".", {}, nullptr})),
-                       doctest::Contains("docker compose -f c.yaml config --format json | "), BadInput);
 }
 
 TEST_CASE("images of well-known servers start what they would start in a container") {
@@ -104,7 +99,6 @@ TEST_CASE("volumes are in the node's own directory, and mounted paths stay in pl
 #endif
 
 TEST_CASE("unsupported keys are named, at any depth") {
-  NEEDS(libyaml());
   const std::string text =
       "volumes: {v: {}}\nservices: {a: {cap_add: [ALL], labels: [a], tty: false, healthcheck: {retries: 9}, "
       "volumes: ['v:/v:nocopy'], deploy: {restart_policy: {max_attempts: 1}}}}";
@@ -116,7 +110,6 @@ TEST_CASE("unsupported keys are named, at any depth") {
 }
 
 TEST_CASE("errors are reported with their location and a suggestion") {
-  NEEDS(libyaml());
   const Folder folder;
   for (const auto& [text, error] :
        {std::pair{"services:\n  web:\n    imge: redis",
@@ -153,14 +146,12 @@ TEST_CASE("errors are reported with their location and a suggestion") {
 }
 
 TEST_CASE("aliases of a long string do not exhaust memory") {
-  NEEDS(libyaml());
   std::string text = "x-0: &a0 " + std::string(100'000, 'x') + "\n";
   for (int i = 1; i < 6; ++i) text += fmt::format("x-{0}: &a{0} [*a{1}, *a{1}, *a{1}, *a{1}, *a{1}]\n", i, i - 1);
   CHECK_THROWS_WITH(static_cast<void>(read_compose({{{"x", text}}, "."})), doctest::Contains("more than 50 MB"));
 }
 
 TEST_CASE("nested aliases do not exhaust memory") {
-  NEEDS(libyaml());
   std::string text = "x-0: &a0 [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]\n";
   for (int i = 1; i < 12; ++i) {
     const std::string before = fmt::format("*a{}", i - 1);

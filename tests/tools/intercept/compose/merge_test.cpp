@@ -5,7 +5,6 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/support/needs.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/intercept/compose/compose.hpp"
@@ -15,7 +14,6 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-need::Need libyaml() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 Service merged(const std::string& first, const std::string& second) {
   const auto file = [](const std::string& settings) {
@@ -32,7 +30,6 @@ Words mounts_of(const Service& service) {
 }
 
 TEST_CASE("an override file merges mappings, appends sequences, and replaces commands and mounts") {
-  NEEDS(libyaml());
   const Service service = merged(
       "image: old, command: [a, b], environment: [A=1, B=2], ports: [80], volumes: ['x:/data/:ro', './c:/c'], "
       "healthcheck: {test: [CMD, old]}, build: web, user: me",
@@ -50,7 +47,6 @@ TEST_CASE("an override file merges mappings, appends sequences, and replaces com
 }
 
 TEST_CASE("values are read as docker compose reads them") {
-  NEEDS(libyaml());
   const Service service = merged("environment: {A: True, B: 'True'}", R"(command: 'printf "a\nb"')");
   CHECK(service.environment == Assignments{{"A", "true"}, {"B", "True"}});
   CHECK(service.command == Words{"printf", "a\nb"});
@@ -58,7 +54,6 @@ TEST_CASE("values are read as docker compose reads them") {
 }
 
 TEST_CASE("!reset removes a value, and !override replaces it") {
-  NEEDS(libyaml());
   const Service service = merged("environment: [A=1, B=2], ports: [80], volumes: [/data]",
                                  "environment: {A: !reset null}, ports: !override [81], volumes: !reset []");
   CHECK(service.environment == Assignments{{"B", "2"}});
@@ -67,7 +62,6 @@ TEST_CASE("!reset removes a value, and !override replaces it") {
 }
 
 TEST_CASE("a service inherits from another, whose paths are relative to its own file") {
-  NEEDS(libyaml());
   const Folder folder;
   folder.write("common/base.env", "A=1\nB=1\n");
   folder.write("common/base.yml",
@@ -83,7 +77,6 @@ TEST_CASE("a service inherits from another, whose paths are relative to its own 
 }
 
 TEST_CASE("an included project has its own directory and default variables") {
-  NEEDS(libyaml());
   const Folder folder;
   folder.write(".env", "SHOP_TAG=outer");
   folder.write("db/.env", "SHOP_TAG=inner\nSHOP_DB=pg");
@@ -101,7 +94,6 @@ TEST_CASE("an included project has its own directory and default variables") {
 }
 
 TEST_CASE("profiles and names select the services") {
-  NEEDS(libyaml());
   const auto selected = [](const ServiceSelection& selection) {
     const std::string text =
         "services: {a: {depends_on: {b: {required: false}}}, b: {profiles: [p]}, c: {profiles: [q], depends_on: [b]}}";

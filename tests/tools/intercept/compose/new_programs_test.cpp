@@ -286,7 +286,6 @@ TEST_CASE("a service that only its image can start is given a command beside the
   CHECK(scenario_of(folder.at("c"))["system"]["nodes"] == Json{{"cache", "sleep 8"}});
 }
 
-need::Need yaml_support() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
 
 Ran new_from_case(const Folder& folder, const std::string& name) {
   return orrery(
@@ -294,7 +293,6 @@ Ran new_from_case(const Folder& folder, const std::string& name) {
 }
 
 TEST_CASE("a service that cannot be imitated is refused, with what to do about it") {
-  NEEDS(yaml_support());
   const Folder folder;
   for (const auto& [name, message] :
        {std::pair{"flags", "--programs 'db=COMMAND'"},
@@ -308,7 +306,6 @@ TEST_CASE("a service that cannot be imitated is refused, with what to do about i
 }
 
 TEST_CASE("imported services pass if they work, and only then" * tier::slow()) {
-  NEEDS(yaml_support());
   NEEDS(need::seccomp());
   NEEDS(need::program("nginx"));
   NEEDS(need::program("curl"));

@@ -49,10 +49,6 @@ class Connection:
         return self.pipeline([list(words)])[0]
 
 
-def need_lua(connection: Connection) -> None:
-    needs.that(b"without Lua" not in connection("SCRIPT", "FLUSH"), "a build with Lua (liblua5.1-0-dev)")
-
-
 @contextlib.contextmanager
 def both_servers() -> Iterator[tuple[Connection, Connection]]:
     needs.program("redis-server")
@@ -185,7 +181,6 @@ def check_scripts() -> None:
              ["EVALSHA", "abc", "0"], ["SCRIPT", "LOAD", "return +"], ["SCRIPT", "LOAD"], ["SCRIPT", "FLUSH", "x"],
              ["EVAL", "return 1"], *(["EVAL", "return 1", keys] for keys in ("1", "-1", "x"))]
     with both_servers() as (ours, theirs):
-        need_lua(ours)
         # The store follows Redis 7.0, which passes 0.1 to a command with 17 digits. Redis 8 passes the shortest form.
         is_same_version = b"redis_version:7.0." in theirs("INFO", "server")
         scripts = SCRIPTS if is_same_version else [script.replace("0.1)", "0.25)") for script in SCRIPTS]
@@ -211,7 +206,6 @@ def check_results_of_the_types_of_resp3() -> None:
         return b"".join(iter(server.replies.readline, b"+PONG\r\n"))
 
     with both_servers() as servers:
-        need_lua(servers[0])
         for version in (b"2", b"3"):
             for server in servers:
                 server.socket.sendall(b"HELLO %s\r\n" % version)
@@ -226,7 +220,6 @@ def check_a_huge_typed_result_keeps_the_writes() -> None:
     with cluster("n1") as store:
         store.start("n1")
         ours = connect(store, "n1")
-        need_lua(ours)
         script = "redis.call('set', 'k', 'v') local t = {} t.map = {t, t} return t"
         assert ours("EVAL", script, "0").startswith(b"-ERR too large")
         assert ours("GET", "k") == b"$v"
@@ -252,7 +245,6 @@ def check_lua_patterns() -> None:
                  "".join(chooser.choices(items, k=chooser.randint(0, 4))), str(chooser.randint(-3, 4))]
                 for _ in range(5000)]
     with both_servers() as (ours, theirs):
-        need_lua(ours)
         compare(ours, theirs, requests)
 
 
@@ -266,7 +258,6 @@ def check_scripts_survive_failovers_and_snapshots() -> None:
               "for k, v in pairs(t) do redis.call('append', 'order', k .. v) end return redis.call('incr', 'runs')")
     with cluster("n1 n2 n3", "--set", "snapshot_every=10", "--set", "keep_entries=2") as store:
         store.start("n1 n2 n3")
-        need_lua(connect(store, "n1"))
         digest = connect(store, "n1")("SCRIPT", "LOAD", source)[1:].decode()
         assert connect(store, "n1")("SET", "long", "v", "EXAT", "99999999999") == b"+OK"
         first = store.leader()
@@ -306,7 +297,6 @@ def check_the_lock_of_redis_py_across_a_failover() -> None:
     needs.that(imported.returncode == 0, "the package python3-redis")
     with cluster("n1 n2 n3") as store:
         store.start("n1 n2 n3")
-        need_lua(connect(store, "n1"))
         leader = store.leader()
         port = next(port for name, port in store.ports.items() if name != leader)
         with subprocess.Popen([DEBIAN_PYTHON, "-c", LOCK_USER, str(port)], stdin=subprocess.PIPE,

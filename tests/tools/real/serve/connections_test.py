@@ -121,9 +121,7 @@ def check_clients_that_never_read():
 
 def load_script(client, source):
     """Words are separated by spaces, so `source` has tabs instead."""
-    digest = client("SCRIPT LOAD " + source.replace(" ", "\t"))
-    needs.that("without Lua" not in digest, "a build with Lua (liblua5.1-0-dev)")
-    return digest
+    return client("SCRIPT LOAD " + source.replace(" ", "\t"))
 
 
 def check_clients_that_never_read_the_replies_of_scripts_and_listings():

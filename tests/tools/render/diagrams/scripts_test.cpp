@@ -5,7 +5,6 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/support/needs.hpp"
 #include "tools/render/diagrams/output/fonts.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/diagrams/output/unicode.hpp"
@@ -20,13 +19,11 @@ TEST_CASE("a Chinese, Japanese or Korean character is one em wide") {
 }
 
 TEST_CASE("a combining mark has no width and stays with its letter") {
-  NEEDS(need::library("libunistring-dev", has_unicode_tables() ? "any" : ""));
   CHECK(text_width("e\u0301", 10) == text_width("e", 10));
   CHECK(wrap_text("e\u0301e\u0301", 1, 10) == Lines{"e\u0301", "e\u0301"});
 }
 
 TEST_CASE("Chinese lines break between characters, but not before a comma or inside a Latin word") {
-  NEEDS(need::library("libunistring-dev", has_unicode_tables() ? "any" : ""));
   CHECK(wrap_text("领导者崩溃", 30, 10) == Lines{"领导者", "崩溃"});
   CHECK(wrap_text("崩溃了，于是", 30, 10) == Lines{"崩溃", "了，于", "是"});
   CHECK(wrap_text("使用Raft", 30, 10) == Lines{"使用", "Raft"});

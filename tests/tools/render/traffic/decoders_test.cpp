@@ -8,7 +8,6 @@
 #include <doctest/doctest.h>
 
 #include "sim/trace/json_text.hpp"
-#include "tests/support/needs.hpp"
 #include "tests/tools/render/traffic/wire.hpp"
 #include "tools/render/traffic/hpack.hpp"
 #include "tools/render/traffic/payload_text.hpp"
@@ -127,7 +126,6 @@ TEST_CASE("PostgreSQL is shown as SQL with its parameters, rows, command tags an
 }
 
 TEST_CASE("a gRPC method is known on later calls too, when HPACK only refers to it") {
-  NEEDS(need::library("libnghttp2-dev", header_inflater()("") ? "any" : ""));
   CHECK(texts_of(grpc_dialogue()) == Texts{R"(gRPC /kv.KV/Put; "key1")", "!UNAVAILABLE", "gRPC /kv.KV/Put"});
 }
 

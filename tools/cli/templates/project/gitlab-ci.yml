@@ -16,6 +16,7 @@ test:
     - apt-get update
     - apt-get install -y --no-install-recommends ca-certificates curl git meson ninja-build pkg-config python3
       ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
+      libarchive-dev liblua5.1-0-dev libnghttp2-dev libpugixml-dev libunistring-dev libyaml-dev
     - |
       needed="Set the CI/CD variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
       needed="$needed on Debian 13, or put Orrery's Git URL in subprojects/orrery.wrap."

@@ -19,7 +19,8 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git meson ninja-build pkg-config python3 \
-            ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev
+            ccache doctest-dev libfmt-dev nlohmann-json3-dev libcli11-dev libxxhash-dev nettle-dev zlib1g-dev libpcre2-dev \
+            libarchive-dev liblua5.1-0-dev libnghttp2-dev libpugixml-dev libunistring-dev libyaml-dev
       - uses: actions/checkout@v7
       - name: Install Orrery
         run: |

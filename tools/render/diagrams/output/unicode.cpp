@@ -1,7 +1,7 @@
 // The encoding is always given to libunistring, so the locale has no effect.
 #include "tools/render/diagrams/output/unicode.hpp"
 
-#ifdef ORRERY_UNISTRING
+#ifndef __EMSCRIPTEN__
 #include <unigbrk.h>
 #include <unilbrk.h>
 #include <uniwidth.h>
@@ -11,9 +11,7 @@
 
 namespace orrery::diagrams {
 
-#ifdef ORRERY_UNISTRING
-
-bool has_unicode_tables() { return true; }
+#ifndef __EMSCRIPTEN__
 
 CharacterWidth character_width(char32_t code) {
   const int columns = uc_width(code, "UTF-8");
@@ -35,8 +33,6 @@ std::vector<TextBoundary> text_boundaries(std::string_view text) {
 }
 
 #else
-
-bool has_unicode_tables() { return false; }
 
 CharacterWidth character_width(char32_t code) {
   constexpr char32_t first_cjk_code = 0x2E80;

@@ -1,4 +1,4 @@
-// The properties of Unicode text that layout needs. They come from libunistring, which is optional. Without it, widths
+// The properties of Unicode text that layout needs. They come from libunistring. In WebAssembly, which lacks it, widths
 // are guessed from a character's block, and text without spaces is broken wherever a line is full.
 #pragma once
 
@@ -24,8 +24,5 @@ enum class TextBoundary : std::uint8_t {
 
 /// The boundary before each byte of UTF-8 text. O(length).
 [[nodiscard]] std::vector<TextBoundary> text_boundaries(std::string_view text);
-
-/// Whether this build has libunistring.
-[[nodiscard]] bool has_unicode_tables();
 
 }  // namespace orrery::diagrams
