@@ -92,7 +92,8 @@ std::optional<std::size_t> first_invalid_utf8(std::string_view text) {
 }
 
 void append_utf8(std::string& text, std::uint32_t character) {
-  const unsigned tails = (character >= 0x80 ? 1U : 0U) + (character >= 0x800 ? 1U : 0U) + (character >= 0x10000 ? 1U : 0U);
+  const unsigned tails =
+      (character >= 0x80 ? 1U : 0U) + (character >= 0x800 ? 1U : 0U) + (character >= 0x10000 ? 1U : 0U);
   const unsigned lead = tails == 0 ? 0 : 0xff80U >> tails;
   text.push_back(static_cast<char>(lead | character >> (6 * tails)));
   for (unsigned i = tails; i > 0; --i) text.push_back(static_cast<char>(0x80U | (character >> (6 * (i - 1)) & 0x3fU)));

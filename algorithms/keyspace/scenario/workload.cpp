@@ -201,12 +201,11 @@ std::string take_reply_text(std::string_view& replies) {
 }  // namespace
 
 std::vector<OperationSpec> redis_operations() {
-  return {
-      {"redis", "redis COMMAND...", "sends one Redis command, such as `redis set k1 7 px 100`", parse_redis},
-      {"watch", "watch KEY...", "watches the keys until the client's next `exec`", parse_watch},
-      {"exec", "exec COMMAND...", "sends Redis commands, separated by ` ; `, between MULTI and EXEC", parse_exec},
-      {"script", "script NAME KEY KEY VALUE",
-       "runs a sample Lua script: acquire, release, extend, fail_halfway or exceed_limit", parse_script}};
+  return {{"redis", "redis COMMAND...", "sends one Redis command, such as `redis set k1 7 px 100`", parse_redis},
+          {"watch", "watch KEY...", "watches the keys until the client's next `exec`", parse_watch},
+          {"exec", "exec COMMAND...", "sends Redis commands, separated by ` ; `, between MULTI and EXEC", parse_exec},
+          {"script", "script NAME KEY KEY VALUE",
+           "runs a sample Lua script: acquire, release, extend, fail_halfway or exceed_limit", parse_script}};
 }
 
 WorkloadSpec redis_workload() {

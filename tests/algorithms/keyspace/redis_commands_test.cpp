@@ -16,7 +16,6 @@
 namespace orrery::keyspace::redis_commands_test {
 namespace {
 
-
 struct RedisStore {
   RedisReplies execute(std::vector<Words> commands) {
     const Translation translation({RedisRequest::Kind::exec, std::move(commands)});

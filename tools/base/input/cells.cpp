@@ -1,7 +1,6 @@
 // A quote is special only at the start of a cell, so the one in `it's` is an ordinary character.
 #include "tools/base/input/cells.hpp"
 
-
 #include <nlohmann/json.hpp>
 
 #include "sim/language/words.hpp"

@@ -26,8 +26,8 @@ struct PlainText {
 [[nodiscard]] PlainText read_plain(const std::filesystem::path& path, std::size_t most = most_bytes);
 
 /// The text of the file that an argument names, or of `in` for `-`. `place` is the real path, if it differs from the
-/// name. Throws BadInput if the file is unreadable, not UTF-8, truncated or larger than `most` bytes. Suggests a similar
-/// name for a missing file.
+/// name. Throws BadInput if the file is unreadable, not UTF-8, truncated or larger than `most` bytes. Suggests a
+/// similar name for a missing file.
 [[nodiscard]] std::string plain_input(std::istream& in, const std::string& file, std::size_t most = most_bytes,
                                       const std::filesystem::path& place = {});
 

@@ -126,8 +126,7 @@ class ModelLoader {
   ComposeModel load() {
     name_project();
     for (const ComposeFile& file : input_.files)
-      for (JsonValue& document : read_documents(file))
-        add_file(parse(std::move(document), input_.folder));
+      for (JsonValue& document : read_documents(file)) add_file(parse(std::move(document), input_.folder));
     const Variables& variables = model_.scope.variables;
     model_.used_variables.insert(variables.used().begin(), variables.used().end());
     model_.unset_variables.insert(variables.unset().begin(), variables.unset().end());

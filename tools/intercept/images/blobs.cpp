@@ -39,8 +39,7 @@ Blobs Blobs::in_archive(Descriptor file, CacheWriter& writer) {
   if (is_compressed(stored())) {
     Descriptor plain = writer.temporary_file();
     Quota bytes = Quota::of_bytes();
-    write_stream(bytes.metered(decompressed(stored())),
-                 plain.get());
+    write_stream(bytes.metered(decompressed(stored())), plain.get());
     file = std::move(plain);
   }
   Blobs blobs;

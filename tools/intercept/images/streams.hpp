@@ -20,5 +20,4 @@ void write_stream(const ByteStream& stream, int descriptor);
 /// Throws BadInput for a failed write to the cache, with errno as the reason.
 [[noreturn]] void fail_to_write_cache();
 
-
 }  // namespace orrery::programs::image_store

@@ -129,8 +129,8 @@ TEST_CASE("keys that merely start like JSON are read as keys") {
 TEST_CASE("keys are read from a named column and from a YAML list") {
   const Strings two{"user:1", "user:2"};
   for (const std::string_view text : {"key,size\nuser:1,10\nuser:2,20\n", "Size;Key\n10;user:1\n20;user:2\n",
-                                      "\"key\"\t\"x\"\n\"user:1\"\t\"y\"\nuser:2\tz\n", "- user:1 # the first\n- user:2\n",
-                                      "# of May\nkey,size\nuser:1,1\n,\nuser:2,2\n",
+                                      "\"key\"\t\"x\"\n\"user:1\"\t\"y\"\nuser:2\tz\n",
+                                      "- user:1 # the first\n- user:2\n", "# of May\nkey,size\nuser:1,1\n,\nuser:2,2\n",
                                       "keys:\n  - \"user:1\"\n  - \"user:2\"\n", "['user:1', 'user:2',]"}) {
     CAPTURE(text);
     CHECK(keys_in(text).keys == two);

@@ -14,7 +14,6 @@
 namespace orrery::tools::compose_test {
 namespace {
 
-
 bool is_told(const std::vector<LeftOut>& all, std::string_view line) {
   return std::any_of(all.begin(), all.end(), [&](const LeftOut& each) { return text_of(each).starts_with(line); });
 }

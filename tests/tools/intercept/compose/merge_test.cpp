@@ -14,7 +14,6 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-
 Service merged(const std::string& first, const std::string& second) {
   const auto file = [](const std::string& settings) {
     return ComposeFile{"x", "volumes: {x: {}, y: {}}\nservices: {a: {" + settings + "}}"};

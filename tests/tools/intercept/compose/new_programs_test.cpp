@@ -286,7 +286,6 @@ TEST_CASE("a service that only its image can start is given a command beside the
   CHECK(scenario_of(folder.at("c"))["system"]["nodes"] == Json{{"cache", "sleep 8"}});
 }
 
-
 Ran new_from_case(const Folder& folder, const std::string& name) {
   return orrery(
       {"new", "x", "-o", folder.at(name), "--no-images", "--programs", "tests/data/compose/" + name + "/compose.yml"});
