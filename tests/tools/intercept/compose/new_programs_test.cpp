@@ -286,15 +286,12 @@ TEST_CASE("a service that only its image can start is given a command beside the
   CHECK(scenario_of(folder.at("c"))["system"]["nodes"] == Json{{"cache", "sleep 8"}});
 }
 
-need::Need yaml_support() { return {yaml_reader() != nullptr, "a build with libyaml-dev"}; }
-
 Ran new_from_case(const Folder& folder, const std::string& name) {
   return orrery(
       {"new", "x", "-o", folder.at(name), "--no-images", "--programs", "tests/data/compose/" + name + "/compose.yml"});
 }
 
 TEST_CASE("a service that cannot be imitated is refused, with what to do about it") {
-  NEEDS(yaml_support());
   const Folder folder;
   for (const auto& [name, message] :
        {std::pair{"flags", "--programs 'db=COMMAND'"},
@@ -308,7 +305,6 @@ TEST_CASE("a service that cannot be imitated is refused, with what to do about i
 }
 
 TEST_CASE("imported services pass if they work, and only then" * tier::slow()) {
-  NEEDS(yaml_support());
   NEEDS(need::seccomp());
   NEEDS(need::program("nginx"));
   NEEDS(need::program("curl"));
