@@ -195,7 +195,7 @@ test('faults without effect', python, args: [files('sim/scenario/faults_without_
 test('settings', python, args: [files('sim/scenario/settings_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('unsuitable settings', python, args: [files('sim/scenario/unsuitable_settings_test.py'), orrery], suite: 'unit',
   timeout: test_time)
-test('standard keys', python, args: [files('sim/scenario/standard_keys_test.py'), orrery], suite: 'unit', timeout: test_time)
+test('scenario migration', python, args: [files('sim/scenario/migration_test.py'), orrery], suite: 'unit', timeout: test_time)
 test('open loop', python, args: [files('sim/scenario/open_loop_test.py'), orrery], suite: 'unit', timeout: test_time)
 
 test('outputs of one run', python, args: [files('tools/report/runs/run_files_test.py'), orrery], suite: 'unit',

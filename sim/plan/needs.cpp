@@ -58,9 +58,9 @@ bool is_one_met(const Plan& plan, const Need& need, std::string_view user, NodeI
   if (option == nullptr && is_node_kind(*plan.system, need.name))
     return need.is_negated != satisfies(std::int64_t{std::ssize(nodes_of_kind(plan.system_setup, need.name))}, need);
   if (option == nullptr) option = embedded_option(*plan.system, need.name);
-  return option == nullptr || std::ranges::any_of(values_of(plan, *option, node), [&](const OptionValue* value) {
-           return need.is_negated != satisfies(*value, need);
-         });
+  if (option == nullptr) return need.relation != '=' || need.is_negated;  // no choice of a missing option is made
+  return std::ranges::any_of(values_of(plan, *option, node),
+                             [&](const OptionValue* value) { return need.is_negated != satisfies(*value, need); });
 }
 
 }  // namespace

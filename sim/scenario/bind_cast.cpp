@@ -9,6 +9,7 @@
 #include "sim/language/identifiers.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -399,7 +400,7 @@ class Cast {
         const std::vector<FoundVerb> verbs = fault ? verbs_of(action) : verbs_of_step(action);
         std::string own = id->value_or("");
         if (own.empty() && !verbs.empty())
-          own = derived_id(verbs.front().member->key, verbs.front().member->value, taken);
+          own = derived_id(old_spelling(verbs.front().member->key), verbs.front().member->value, taken);
         ++id;
         if (!verbs.empty() || fault) binding_.names.add_fault(own);
         if (fault && given(action, "op") != nullptr) binding_.names.add_operation(own);
@@ -462,8 +463,7 @@ std::vector<FoundVerb> verbs_of(const JsonValue& action) {
   std::vector<FoundVerb> verbs;
   for (const JsonMember& member : action.members) {
     if (member.value.is(Kind::null)) continue;
-    for (const sim::FaultKind& spec : sim::fault_kinds())
-      if (orrery::name_of(spec.verb) == member.key) verbs.push_back({&spec, &member});
+    if (const sim::FaultKind* const spec = fault_with_verb(member.key)) verbs.push_back({spec, &member});
   }
   // `duplicate` is a verb, and a parameter of `degrade`.
   const auto takes = [&](const FoundVerb& one) {

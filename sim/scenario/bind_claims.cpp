@@ -170,7 +170,7 @@ class ClaimsBinder {
       binding_.asked_for.push_back(item.text);
     } else if (item.is(Kind::object)) {
       read_.check_keys(item, claim_keys());
-      if (const JsonValue* claim = given(item, "claim"))
+      if (const JsonValue* claim = given(item, "property"))
         with_bound(item, *claim);
       else
         written(item);
@@ -205,7 +205,7 @@ class ClaimsBinder {
   void with_bound(const JsonValue& item, const JsonValue& name) {
     if (!read_.text(name, "a property name")) return;
     for (const JsonMember& member : item.members)
-      if (member.key != "claim" && member.key != "within" && member.key != "note" &&
+      if (member.key != "property" && member.key != "within" && member.key != "note" &&
           find_keyword(claim_keys(), member.key) != nullptr)
         read_.fail(member, fmt::format("\"{}\" is not allowed for a property that the system defines", member.key));
     std::set<std::string> meant;

@@ -13,7 +13,6 @@
 #include "sim/run/expectations.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/merge.hpp"
-#include "sim/scenario/standard_keys.hpp"
 #include "sim/world/event_text.hpp"
 
 namespace orrery::scenario {
@@ -100,7 +99,7 @@ class ExpectationBinder {
   bool fits(const JsonValue& condition) {
     bool all = true;
     for (const JsonMember& member : condition.members) {
-      const std::string top = released_path(member.key.substr(0, member.key.find('.')));
+      const std::string top = member.key.substr(0, member.key.find('.'));
       if (find_keyword(top_level_keys(), top) == nullptr)
         read_.fail(member, fmt::format("no path begins with \"{}\"", top),
                    sim::nearest(top, names_of_keywords(top_level_keys())).value_or(""));

@@ -27,18 +27,11 @@ constexpr std::int64_t kMostRecords = 1'000'000;
 /// Keys of actions that say when, which a step's place says.
 constexpr std::string_view kNotOfSteps = "every from times chance";
 
-std::string_view name_of_verb(Verb verb) { return orrery::name_of(verb); }
-
 /// "a b" as "a, b".
 std::string listed(std::string_view words) {
   std::string text;
   for (const char c : words) text += c == ' ' ? std::string(", ") : std::string(1, c);
   return text;
-}
-
-template <class List>
-bool find_name(const List& names, std::string_view name) {
-  return sim::contains(names, name);
 }
 
 class ActionBinder {
@@ -55,7 +48,7 @@ class ActionBinder {
     action_.key = name_hash(element_name(element_));
     action_.verb = spec->verb;
     binding_.names.allow_trigger(place_ == ActionPlace::fault && at("when") != nullptr && spec->verb != Verb::op);
-    whom(*spec, *given(element_, name_of_verb(spec->verb)));
+    whom(*spec, *given(element_, verb_key(spec->verb)));
     binding_.names.allow_trigger(false);
     parameters(*spec);
     if (place_ == ActionPlace::fault) when();
@@ -91,26 +84,25 @@ class ActionBinder {
                                                             verbs[0].member->key, verbs[1].member->key)));
       return nullptr;
     }
-    std::vector<std::string> known(enum_names<sim::Verb>.begin(), enum_names<sim::Verb>.end());
+    std::vector<std::string> known = fault_verbs();
     for (const Keyword& keyword : action_keys()) known.emplace_back(keyword.name);
     bool told = false;
     for (const JsonMember& member : element_.members)
       if (find_keyword(action_keys(), member.key) == nullptr &&
           find_keyword(action_parameters(), member.key) == nullptr) {
-        if (find_name(enum_names<sim::Verb>, member.key))
+        if (fault_with_verb(member.key) != nullptr)
           read_.fail(member, fmt::format("\"{}\" is null; expected its target", member.key));
         else
           read_.unknown_key(member, known);
         told = true;
       }
     if (!told)
-      read_.fail(element_,
-                 fmt::format("this action has no verb; expected one of {}", fmt::join(enum_names<sim::Verb>, ", ")));
+      read_.fail(element_, fmt::format("this action has no verb; expected one of {}", fmt::join(fault_verbs(), ", ")));
     return nullptr;
   }
 
   void check_keys(const sim::FaultKind& spec) {
-    const std::string_view verb = name_of_verb(spec.verb);
+    const std::string_view verb = verb_key(spec.verb);
     std::vector<std::string> known{std::string(verb)};
     const bool step = place_ == ActionPlace::step;
     for (const Keyword& keyword : action_keys())
@@ -133,7 +125,7 @@ class ActionBinder {
   }
 
   void whom(const sim::FaultKind& spec, const JsonValue& value) {
-    if (const auto meant = meant_whom(spec.target, name_of_verb(spec.verb), value))
+    if (const auto meant = meant_whom(spec.target, verb_key(spec.verb), value))
       return read_.fail(value, "write this as " + *meant);
     switch (spec.target) {
       case sim::FaultTarget::nodes:
@@ -259,7 +251,7 @@ class ActionBinder {
   }
 
   void parameters(const sim::FaultKind& spec) {
-    const std::string_view verb = name_of_verb(spec.verb);
+    const std::string_view verb = verb_key(spec.verb);
     if (!spec.required.empty() && given(element_, spec.required) == nullptr)
       read_.fail(element_, fmt::format("{} needs \"{}\"", verb, spec.required));
     const auto parameter = [&](const char* key) { return has_word(spec.parameters, key) ? at(key) : nullptr; };
@@ -274,7 +266,7 @@ class ActionBinder {
     if (const JsonValue* value = parameter("path")) action_.path = read_.text(*value, "a file pattern").value_or("");
     if (!sim::backend_of(binding_.system).runs_binaries) refuse_files(spec, parameter("path"));
     if (const JsonValue* value = parameter("factor")) factor(*value);
-    if (const JsonValue* value = parameter("share")) action_.share = read_.chance(*value).value_or(action_.share);
+    if (const JsonValue* value = parameter("probability")) action_.share = read_.chance(*value).value_or(action_.share);
     if (const JsonValue* value = parameter("records"))
       action_.records = static_cast<std::uint32_t>(read_.count(*value, 1, kMostRecords).value_or(1));
     if (const JsonValue* value = parameter("sync")) action_.sync = read_.spread(*value).value_or(Spread{});
@@ -309,7 +301,7 @@ class ActionBinder {
     else if (spec.verb == Verb::terminate)
       read_.fail(element_, "terminate applies only to unmodified binaries; use crash to stop this node");
     else if (sim::needs_machine(spec.verb))
-      read_.fail(element_, fmt::format("{} applies only to unmodified binaries", name_of_verb(spec.verb)));
+      read_.fail(element_, fmt::format("{} applies only to unmodified binaries", verb_key(spec.verb)));
     else if (path != nullptr)
       read_.fail(*path, fmt::format("\"path\" applies only to unmodified binaries: {}", why));
   }
@@ -374,7 +366,7 @@ class ActionBinder {
     earliest_ = from.is_fixed() || from.kind() == Spread::Kind::uniform ? from.first() : Duration(0);
   }
 
-  /// Faults end `calm` before the end, so what starts later never does.
+  /// Faults end `recovery` before the end, so what starts later never does.
   void before_end(const JsonValue& value, Duration time) {
     const sim::Plan& plan = binding_.plan;
     if (plan.duration <= Duration(0) || plan.duration == Duration::max()) return;
@@ -393,14 +385,14 @@ class ActionBinder {
     if (at_once)
       for (const JsonValue* value : {lasting, until})
         if (value != nullptr)
-          read_.fail(*value, fmt::format("{} is instantaneous, so it cannot have \"for\" or \"until\"",
-                                         name_of_verb(spec.verb)));
-    if (const JsonValue* value = at("stays")) {
+          read_.fail(*value,
+                     fmt::format("{} is instantaneous, so it cannot have \"for\" or \"until\"", verb_key(spec.verb)));
+    if (const JsonValue* value = at("permanent")) {
       action_.stays = read_.flag(*value).value_or(false);
       if (action_.stays && (at_once || lasting != nullptr || until != nullptr))
-        read_.fail(*value, at_once ? fmt::format("{} is instantaneous, so it cannot have \"permanent\"",
-                                                 name_of_verb(spec.verb))
-                                   : "a fault with \"permanent\" cannot have \"for\" or \"until\"");
+        read_.fail(*value,
+                   at_once ? fmt::format("{} is instantaneous, so it cannot have \"permanent\"", verb_key(spec.verb))
+                           : "a fault with \"permanent\" cannot have \"for\" or \"until\"");
     }
     if (lasting != nullptr) {
       action_.lasting = read_.spread(*lasting);
@@ -416,7 +408,7 @@ class ActionBinder {
     action_.until = read_condition(binding_, *until);
   }
 
-  /// Warns of a fixed time that `calm` cuts short.
+  /// Warns of a fixed time that `recovery` cuts short.
   void cut_short(const JsonValue& lasting) {
     const sim::Plan& plan = binding_.plan;
     if (action_.is_step || plan.calm <= Duration(0) || !action_.at || !action_.at->is_fixed() || !action_.lasting ||
@@ -446,8 +438,8 @@ class ActionBinder {
     const bool one_by_one = spec.target == sim::FaultTarget::nodes;
     for (const char* key : {"stagger", "heal_order", "as"})
       if (const JsonValue* value = at(key); value != nullptr && !one_by_one)
-        read_.fail(*value, fmt::format("\"{}\" needs a verb that acts on nodes, and {} does not", key,
-                                       name_of_verb(spec.verb)));
+        read_.fail(*value,
+                   fmt::format("\"{}\" needs a verb that acts on nodes, and {} does not", key, verb_key(spec.verb)));
     if (const JsonValue* value = at("stagger")) action_.stagger = read_.spread(*value).value_or(Spread{});
     if (const JsonValue* value = at("heal_order")) {
       const std::vector<std::string> orders{"same", "shuffled"};

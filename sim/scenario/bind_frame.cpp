@@ -98,7 +98,7 @@ void bind_times(Binding& binding) {
     binding.read.fail(root,
                       "\"duration\" is missing (or \"stop\", a condition that ends the run, or \"pace\": \"steps\")");
   }
-  if (const JsonValue* value = given(root, "calm"))
+  if (const JsonValue* value = given(root, "recovery"))
     if (const auto calm = binding.read.duration(*value)) {
       if (plan.duration > Duration(0) && *calm >= plan.duration)
         binding.read.fail(*value, fmt::format("the recovery period (\"recovery\") must be shorter than the run, {}",
@@ -124,7 +124,7 @@ void bind_frame(Binding& binding) {
       plan.seed = static_cast<std::uint64_t>(*seed);
   if (const JsonValue* value = given(root, "runs"))
     if (const auto runs = binding.read.count(*value, 1, kMostRuns)) plan.runs = static_cast<std::uint32_t>(*runs);
-  if (const JsonValue* value = given(root, "luck")) {
+  if (const JsonValue* value = given(root, "randomness")) {
     if (value->is(Kind::string) && (value->text == "seed" || value->text == "quiet"))
       plan.quiet = value->text == "quiet";
     else

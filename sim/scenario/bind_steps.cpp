@@ -103,7 +103,7 @@ class StepBinder {
   }
 
   [[nodiscard]] static bool is_verb(std::string_view key) {
-    return find_keyword(step_verbs(), key) != nullptr || sim::contains(enum_names<sim::Verb>, key);
+    return find_keyword(step_verbs(), key) != nullptr || fault_with_verb(key) != nullptr;
   }
 
   void waiting() {
@@ -240,7 +240,7 @@ class StepBinder {
 
   void unknown(const JsonMember& member, std::vector<std::string> known) {
     for (const Keyword& keyword : step_verbs()) known.emplace_back(keyword.name);
-    for (const std::string_view verb : enum_names<sim::Verb>) known.emplace_back(verb);
+    for (const std::string& verb : fault_verbs()) known.emplace_back(verb);
     read_.unknown_key(member, known);
   }
 

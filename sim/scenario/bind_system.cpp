@@ -12,6 +12,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/merge.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -336,14 +337,14 @@ class SystemBinder {
 
   /// By the seed, each is armed in one run of four.
   void rare_paths() {
-    const JsonValue* value = given(binding_.root, "rare_paths");
+    const JsonValue* value = given(binding_.root, "buggify");
     if (value == nullptr || (value->is(Kind::string) && value->text == "off")) return;
     std::vector<std::string> names;
     for (const RarePath& path : binding_.system.rare_paths) names.emplace_back(path.site.name);
     const auto arm = [&](std::size_t index) { plan_.system_setup.rare_paths |= std::uint64_t{1} << index; };
     if (value->is(Kind::string) && value->text == "seed") {
       for (std::size_t i = 0; i < names.size(); ++i)
-        if (binding_.luck.pick("rare_paths/" + names[i], 4) == 3) arm(i);
+        if (binding_.luck.pick(fmt::format("{}/{}", old_spelling("buggify"), names[i]), 4) == 3) arm(i);
       return;
     }
     if (!value->is(Kind::array)) return read_.fail_expected(*value, "\"seed\", \"off\" or a list of names");

@@ -12,7 +12,7 @@
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/merge.hpp"
-#include "sim/scenario/standard_keys.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -99,7 +99,10 @@ class Expander {
       std::vector<Document> points = with_sweep(std::move(document), sweep);
       for (Document& point : points) documents.push_back(std::move(point));
     }
-    for (Document& document : documents) apply_arguments(document.root);
+    for (Document& document : documents) {
+      apply_arguments(document.root);
+      drop_removed_settings(document.root);
+    }
     // What is missing then may stand in the file that is not there.
     if (incomplete_) documents.clear();
     return documents;
@@ -108,7 +111,7 @@ class Expander {
  private:
   /// The file laid over all that it extends.
   JsonValue merged(const std::string& file, std::string_view text) {
-    JsonValue own = read_json(file, text);
+    JsonValue own = migrated(read_json(file, text), errors_);
     if (!own.is(Kind::object)) {
       throw BadScenario(own.error(fmt::format("expected an object, found {}", name_of(own.kind))));
     }
@@ -280,11 +283,15 @@ class Expander {
     return doubled;
   }
 
+  void lay_argument(JsonValue& root, const std::string& path, JsonValue value) {
+    lay_over(root, migrated(JsonMember{path, {}, std::move(value)}, errors_), errors_);
+  }
+
   void add_sweeps(JsonValue& root) {
     for (const auto& [path, values] : options_.sweep) {
       JsonValue axes = read_argument(fmt::format("--sweep {}={}", path, values), "{}");
       axes.members.push_back({path, {}, read_argument(fmt::format("--sweep {}={}", path, values), values)});
-      lay_over(root, JsonMember{"sweep", {}, std::move(axes)}, errors_);
+      lay_argument(root, "sweep", std::move(axes));
     }
   }
 
@@ -292,15 +299,17 @@ class Expander {
   void narrow_to_set_values(JsonValue& sweep) const {
     for (JsonMember& axis : sweep.members)
       for (const auto& [path, text] : options_.set)
-        if (released_path(path) == released_path(axis.key))
-          axis.value.items = {loose_argument(fmt::format("--set {}={}", path, text), text)};
+        if (migrated_path(path) == axis.key) {
+          const JsonMember written{path, {}, loose_argument(fmt::format("--set {}={}", path, text), text)};
+          axis.value.items = {migrated(written, errors_).value};
+        }
   }
 
   void apply_arguments(JsonValue& root) {
     const auto append = [&](const char* key, const std::string& argument, JsonValue value) {
       JsonValue list = read_argument(argument, "[]");
       list.items.push_back(std::move(value));
-      lay_over(root, JsonMember{key, {}, std::move(list)}, errors_);
+      lay_argument(root, key, std::move(list));
     };
     for (const std::string& mutant : options_.mutants) {
       const std::string argument = "--mutant " + mutant;
@@ -317,7 +326,7 @@ class Expander {
       if (path == "extends" || path.starts_with("variants") || path.starts_with("sweep"))
         errors_.add_once(value.error(fmt::format("\"{}\" cannot be set here", path)));
       else
-        lay_over(root, JsonMember{path, {}, std::move(value)}, errors_);
+        lay_argument(root, path, std::move(value));
     }
   }
 

@@ -168,7 +168,7 @@ class ConfigurationDraw {
     if (!draws_length_) {
       const Duration length = std::min<Duration>(plan_.duration, std::chrono::days(1));
       const bool adds_recovery = draws_faults_ && plan_.calm == Duration(0);
-      if (adds_recovery) supply(root_, "calm", json_string(sim::text_of(length / 2)));
+      if (adds_recovery) supply(root_, "recovery", json_string(sim::text_of(length / 2)));
       return {scale, std::max(length - (adds_recovery ? length / 2 : plan_.calm), length / 100)};
     }
     const FaultTimes times{scale, random_["length"].between(4 * scale, 12 * scale)};
@@ -188,10 +188,10 @@ class ConfigurationDraw {
     const Duration recovery =
         own_recovery_ > Duration(0) ? own_recovery_ : std::chrono::ceil<std::chrono::seconds>(needed);
     root_.members.erase("duration");
-    root_.members.erase("calm");
+    root_.members.erase("recovery");
     supply(root_, "duration.max", json_string(sim::text_of(period + recovery)));
     supply(root_, "duration.after_recovery", json_string(sim::text_of(scale)));
-    supply(root_, "calm", json_string(sim::text_of(recovery)));
+    supply(root_, "recovery", json_string(sim::text_of(recovery)));
   }
 
   void draw_clocks() {

@@ -30,8 +30,8 @@ constexpr std::array fault_patterns = std::to_array<FaultPattern>({
     {"isolate", R"("1 of {0}", "direction": "out", "for": "{1}")"},
     {"cut", R"("1 of {0}<->majority of all", "for": "{1}")", false},
     {"degrade", R"("{0}<->all", "loss": 0.3, "for": "{1}")"},
-    {"delay", R"("{0}->all", "by": "0s..{1}", "share": 0.3, "for": "{1}")", false},
-    {"duplicate", R"("{0}->all", "by": "0s..{1}", "share": 0.3, "for": "{1}")", false},
+    {"delay", R"("{0}->all", "by": "0s..{1}", "probability": 0.3, "for": "{1}")", false},
+    {"duplicate", R"("{0}->all", "by": "0s..{1}", "probability": 0.3, "for": "{1}")", false},
     {"disk_stall", R"("1 of {0}", "for": "{1}")"},
     {"clock_jump", R"("1 of {0}", "by": "-{1}..{1}")"},
 });
@@ -101,7 +101,7 @@ void generate_faults(JsonValue& root, const sim::Plan& plan, const Sampler& rand
 
   const std::vector<std::string> expendable = applicable(plan, plan.system->space.expendable);
   if (!expendable.empty() && random["permanent"].one_in(4))
-    faults.push_back(fmt::format(R"({{"id": "gone", "chance": 1, "at": "{}", "crash": "1 of {}", "stays": true}})",
+    faults.push_back(fmt::format(R"({{"id": "gone", "chance": 1, "at": "{}", "crash": "1 of {}", "permanent": true}})",
                                  sim::text_of(Spread::uniform(times.period / 2, times.period)),
                                  random["gone"].one_of(expendable)));
   supply(root, "faults", fmt::format("[{}]", fmt::join(faults, ", ")));

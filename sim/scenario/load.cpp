@@ -135,7 +135,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
 
 /// The seed and luck that a document asks for, as far as they can be read: what is wrong with them is found elsewhere.
 Luck own_luck(const Document& document, std::optional<std::uint64_t> seed) {
-  const JsonValue* luck = given(document.root, "luck");
+  const JsonValue* luck = given(document.root, "randomness");
   if (luck != nullptr && luck->is(Kind::string) && luck->text == "quiet") return Luck::quiet();
   if (seed) return Luck::seeded(*seed);
   const JsonValue* value = given(document.root, "seed");

@@ -13,7 +13,6 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/action.hpp"
 #include "sim/scenario/error.hpp"
-#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 
 namespace orrery::scenario {
@@ -41,7 +40,7 @@ constexpr std::array key_synonyms{
     Synonym{"outcome result expected_result", "expect"},
     Synonym{"delay lag ping rtt", "latency"},
     Synonym{"drop drop_rate packet_loss loss_rate drop_probability", "loss"},
-    Synonym{"probability likelihood prob p", "chance share"},
+    Synonym{"probability likelihood prob p", "chance probability"},
     Synonym{"interval period repeat_every", "every think"},
     Synonym{"qps rps throughput ops_per_second", "rate"},
     Synonym{"weights ratio", "mix"},
@@ -81,7 +80,7 @@ std::string plain_word(std::string_view word) {
 /// The verb that a word names or is a synonym of; empty if none.
 std::string_view verb_of(std::string_view word) {
   const std::string plain = plain_word(word);
-  if (const auto verb = value_named<sim::Verb>(plain)) return orrery::name_of(*verb);
+  if (const sim::FaultKind* const kind = fault_with_verb(plain)) return verb_key(kind->verb);
   for (const Synonym& each : verb_synonyms)
     if (has_word(each.words, plain)) return each.meant;
   return {};
@@ -115,16 +114,29 @@ std::string time_line(const JsonValue& value) {
   return fmt::format("\"{}{}\"", value.text, whole && *whole >= 100 ? "ms" : "s");
 }
 
+/// Whether a verb affects each message apart. Others have a `chance` instead of a `probability`.
+bool takes_probability(std::string_view verb) {
+  const sim::FaultKind* const kind = fault_with_verb(verb);
+  return kind != nullptr && has_word(kind->parameters, "probability");
+}
+
+/// Whether `key` is one of this format in this action.
+bool is_action_key(const JsonValue& action, std::string_view key) {
+  if (key == "probability") return std::ranges::any_of(action.members, takes_probability, &JsonMember::key);
+  return find_keyword(action_keys(), key) != nullptr || find_keyword(action_parameters(), key) != nullptr;
+}
+
 /// Collects the parts of an action, whatever they are called.
 class ActionWords {
  public:
+  explicit ActionWords(const JsonValue& action) : action_(&action) {}
+
   void take(const JsonMember& member) {
     const JsonValue& value = member.value;
     if (value.is(Kind::null)) return;
     const std::string key = plain_word(member.key);
-    if (value_named<sim::Verb>(member.key) && verb_.empty()) return verb(member.key, value);
-    if (find_keyword(action_keys(), member.key) != nullptr || find_keyword(action_parameters(), member.key) != nullptr)
-      return known(member);
+    if (fault_with_verb(member.key) != nullptr && verb_.empty()) return verb(member.key, value);
+    if (is_action_key(*action_, member.key)) return known(member);
     if (first_ == nullptr) first_ = &member;
     words_.push_back(fmt::format("\"{}\"", quotable(member.key)));
     const std::string named = has_word(verb_keys, key) && value.is(Kind::string) ? value.text : "";
@@ -179,6 +191,7 @@ class ActionWords {
       for (const JsonMember& member : value.members) take(member);
   }
 
+  const JsonValue* action_;
   const JsonMember* first_ = nullptr;  // the first member that this format does not have
   std::vector<std::string> words_;
   std::vector<std::string> before_;  // when
@@ -206,14 +219,13 @@ std::optional<std::string> same_meaning(std::string_view key, std::span<const st
 }
 
 std::optional<MeantAction> meant_action(const JsonValue& action) {
-  const auto is_usual = [](const JsonMember& member) {
-    if (value_named<sim::Verb>(member.key)) return !member.value.is(Kind::object);
-    return find_keyword(action_keys(), member.key) != nullptr ||
-           find_keyword(action_parameters(), member.key) != nullptr;
+  const auto is_usual = [&](const JsonMember& member) {
+    if (fault_with_verb(member.key) != nullptr) return !member.value.is(Kind::object);
+    return is_action_key(action, member.key);
   };
   // Each seed of a campaign binds its faults anew.
   if (std::ranges::all_of(action.members, is_usual)) return std::nullopt;
-  ActionWords words;
+  ActionWords words(action);
   for (const JsonMember& member : action.members) words.take(member);
   return words.result();
 }

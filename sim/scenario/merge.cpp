@@ -13,7 +13,6 @@
 #include "algorithms/process/sorting.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
-#include "sim/scenario/standard_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -60,13 +59,6 @@ std::vector<std::string> keys_of(const JsonValue& object) {
 
 /// Keys of the top level whose members are whole values, not to be merged further.
 bool holds_whole_values(std::string_view key) { return key == "variants" || key == "sweep"; }
-
-/// Returns `path` as the sweep already spells it, if it does.
-std::string swept_spelling(const JsonValue& sweep, const std::string& path) {
-  for (const JsonMember& axis : sweep.members)
-    if (released_path(axis.key) == released_path(path)) return axis.key;
-  return path;
-}
 
 /// What a null means that takes away what is not there.
 enum class Absent : std::uint8_t {
@@ -184,7 +176,7 @@ class Merger {
     if (are_whole && value.is(Kind::object)) {
       JsonValue merged = child != nullptr && child->is(Kind::object) ? *child : empty_like(value, Kind::object);
       for (const JsonMember& whole : value.members) {
-        merged.members.erase(top && step == "sweep" ? swept_spelling(merged, whole.key) : whole.key);
+        merged.members.erase(whole.key);
         if (!whole.value.is(Kind::null)) merged.members.push_back(whole);
       }
       return put(target, step, child, source, std::move(merged));
@@ -239,21 +231,21 @@ class Merger {
 }  // namespace
 
 void lay_over(JsonValue& target, const JsonValue& patch, ErrorList& errors) {
-  Merger(errors, Absent::wrong).object(target, with_released_keys(patch, errors), true);
+  Merger(errors, Absent::wrong).object(target, patch, true);
 }
 
 void lay_over(JsonValue& target, const JsonMember& member, ErrorList& errors) {
-  Merger(errors, Absent::wrong).member(target, with_released_keys(member, errors), true);
+  Merger(errors, Absent::wrong).member(target, member, true);
 }
 
 JsonValue laid_over_nothing(const JsonValue& file, ErrorList& errors) {
   JsonValue target = empty_like(file, Kind::object);
-  Merger(errors, Absent::wrong_alone).object(target, with_released_keys(file, errors), true);
+  Merger(errors, Absent::wrong_alone).object(target, file, true);
   return target;
 }
 
 const JsonValue* find_element(const JsonValue& list, std::string_view id) {
-  for (const std::string_view key : {"id", "claim"})
+  for (const std::string_view key : {"id", "property"})
     for (const JsonValue& item : list.items)
       if (const JsonValue* value = item.find(key); value != nullptr && value->is(Kind::string) && value->text == id)
         return &item;
@@ -262,7 +254,7 @@ const JsonValue* find_element(const JsonValue& list, std::string_view id) {
 
 const JsonValue* find_path(const JsonValue& root, std::string_view path) {
   const JsonValue* here = &root;
-  for (const std::string& step : split(released_path(path))) {
+  for (const std::string& step : split(path)) {
     here = here->is(Kind::array) ? find_element(*here, step) : here->find(step);
     if (here == nullptr) return nullptr;
   }

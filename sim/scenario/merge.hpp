@@ -25,7 +25,7 @@ void lay_over(JsonValue& target, const JsonMember& member, ErrorList& errors);
 /// The value at a dotted path through keys and ids; null if there is none.
 [[nodiscard]] const JsonValue* find_path(const JsonValue& root, std::string_view path);
 
-/// The element of a list whose `id`, or else `claim`, is this; null if there is none.
+/// The element of a list whose `id`, or else `property`, is this; null if there is none.
 [[nodiscard]] const JsonValue* find_element(const JsonValue& list, std::string_view id);
 
 /// {"pick": ...} and nothing else.

@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "sim/language/integer_range.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/scenario/merge.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "sim/world/choice_sources.hpp"
 
 namespace orrery::scenario {
@@ -46,16 +48,20 @@ class Resolver {
  public:
   Resolver(Luck& luck, ErrorList& errors) : luck_(luck), errors_(errors) {}
 
-  void resolve(JsonValue& value, std::string address) {
+  /// `has_format_keys`: the value is the scenario or an element of a list, whose keys are not names of users or
+  /// systems.
+  void resolve(JsonValue& value, std::string address, bool has_format_keys) {
     while (is_pick(value)) {
       std::optional<JsonValue> chosen = choose(value.members.front().value, address);
       if (!chosen) return;
       value = *std::move(chosen);
       address += "/pick";
     }
-    for (JsonMember& member : value.members) resolve(member.value, address + "/" + member.key);
+    for (JsonMember& member : value.members)
+      resolve(member.value, address + "/" + (has_format_keys ? std::string(old_spelling(member.key)) : member.key),
+              false);
     for (JsonValue& item : value.items)
-      resolve(item, item.is(Kind::object) ? address + "/" + element_name(item) : address + "/" + canonical_text(item));
+      resolve(item, address + "/" + (item.is(Kind::object) ? element_name(item) : canonical_text(item)), true);
   }
 
  private:
@@ -115,13 +121,13 @@ std::int64_t Luck::pick_between(std::string_view address, std::int64_t lo, std::
   return kind_ == Kind::quiet ? lo + (hi - lo) / 2 : lo + picked;
 }
 
-void resolve_picks(JsonValue& value, Luck& luck, ErrorList& errors) { Resolver(luck, errors).resolve(value, ""); }
+void resolve_picks(JsonValue& value, Luck& luck, ErrorList& errors) { Resolver(luck, errors).resolve(value, "", true); }
 
 std::string element_name(const JsonValue& element) {
   if (const JsonValue* id = element.find("id"); id != nullptr && id->is(Kind::string)) return id->text;
   JsonValue bare = element;
   bare.members.erase("note");
-  return canonical_text(bare);
+  return hashed_text(std::move(bare));
 }
 
 }  // namespace orrery::scenario

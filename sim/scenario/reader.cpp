@@ -15,7 +15,6 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/meant.hpp"
 #include "sim/scenario/meant_values.hpp"
-#include "sim/scenario/standard_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -195,11 +194,6 @@ void Reader::unknown_key(const JsonMember& member, std::span<const std::string> 
   if (errors_.many()) return errors_.add(member.error(std::move(message)));
   auto near = same_meaning(member.key, known);
   if (!near) near = sim::nearest(member.key, known);
-  if (!near) {
-    std::vector<std::string> standard;
-    for (const std::string& key : known) standard.emplace_back(standard_key(key));
-    if (!sim::contains(standard, member.key)) near = sim::nearest(member.key, standard);
-  }
   errors_.add(member.error(std::move(message), near ? "" : fmt::format("one of {}", fmt::join(known, ", ")),
                            near.value_or("")));
 }

@@ -212,7 +212,7 @@ class Schema {
         return one_of({words({"seed", "off"}), list_of(text())});
       case Value::check: {
         Json claim = Object().add(claim_keys()).closed();
-        claim.update(any_required(std::vector<std::string_view>{"claim", "property", "id"}));
+        claim.update(any_required(std::vector<std::string_view>{"property", old_spelling("property"), "id"}));
         return list_of(
             one_of({reference("claim"), matching(fmt::format("^!({}|{}.*)$", alternatives(claims_), assertion_prefix)),
                     matching(fmt::format("^!{}", strangers(claims_))), std::move(claim), reference("instead")}));
@@ -389,7 +389,7 @@ class Schema {
         for (const std::string_view name : spellings_of(name_of(verb))) names.push_back(name);
     return any_required(names);
   }
-  static std::string_view name_of(const sim::FaultKind& verb) { return orrery::name_of(verb.verb); }
+  static std::string_view name_of(const sim::FaultKind& verb) { return verb_key(verb.verb); }
 
   static Json action() {
     Object object;
@@ -405,7 +405,7 @@ class Schema {
     for (const sim::FaultKind& verb : sim::fault_kinds()) {
       const std::string_view name = name_of(verb);
       Json here = slot(value_of(verb.target));
-      Json alone = standard_key(name) == name ? required(name) : any_required(spellings_of(name));
+      Json alone = old_spelling(name) == name ? required(name) : any_required(spellings_of(name));
       if (const Keyword* also = find_keyword(action_parameters(), name)) {  // a verb, and a parameter of others
         alone["not"] = dependencies[std::string(name)];
         alone["properties"][std::string(name)] = here;
@@ -416,7 +416,7 @@ class Schema {
         if (has_word(verb.parameters, name_of(other)))
           alone["properties"][std::string(name_of(other))] =
               slot(find_keyword(action_parameters(), name_of(other))->value);
-      for (const std::string_view key : spellings_of(name)) object.add(key, described(verb.help, here));
+      object.add_with_old_spelling(name, verb.help, here);
       one_verb.push_back(std::move(alone));
       if (!verb.required.empty()) dependencies[std::string(name)] = Json::array({verb.required});
     }
@@ -430,8 +430,7 @@ class Schema {
   static Json step() {
     Object object;
     for (const sim::FaultKind& verb : sim::fault_kinds())
-      for (const std::string_view key : spellings_of(name_of(verb)))
-        object.add(key, described(verb.help, slot(value_of(verb.target))));
+      object.add_with_old_spelling(name_of(verb), verb.help, slot(value_of(verb.target)));
     object.add(action_keys()).add(action_parameters());
     return object.add(step_keys()).add(step_verbs()).add(step_parameters()).closed();
   }

@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "sim/scenario/standard_keys.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 
 namespace orrery::scenario::schema {
@@ -54,6 +54,12 @@ Json any_required(const Names& names) {
   return {{"anyOf", std::move(all)}};
 }
 
+/// The key, and its old spelling if it has one.
+inline std::vector<std::string_view> spellings_of(std::string_view key) {
+  if (old_spelling(key) == key) return {key};
+  return {key, old_spelling(key)};
+}
+
 /// A regular expression for one of these words.
 template <class Words>
 std::string alternatives(const Words& words) {
@@ -72,13 +78,18 @@ class Object {
     properties_[std::string(key)] = std::move(schema);
     return *this;
   }
+  /// Stored files may have the key's old spelling. As a pattern it is valid, but editors do not offer it.
+  Object& add_with_old_spelling(std::string_view key, std::string_view help, const Json& schema) {
+    if (old_spelling(key) != key) patterns_[fmt::format("^{}\\+?$", old_spelling(key))] = schema;
+    return add(key, described(help, schema));
+  }
   /// A key that is there already may be what it is here as well.
   Object& add(std::span<const Keyword> keywords) {
     for (const Keyword& keyword : keywords) {
       Json own = slot(keyword.value);
       const auto there = properties_.find(std::string(keyword.name));
       if (there == properties_.end()) {
-        for (const std::string_view key : spellings_of(keyword.name)) add(key, described(keyword.help, own));
+        add_with_old_spelling(keyword.name, keyword.help, own);
       } else if (Json& slots = (*there)["anyOf"]; slots.front() != own["anyOf"].front()) {
         slots.insert(slots.begin(), own["anyOf"].front());
       }
@@ -102,6 +113,7 @@ class Object {
     for (const auto& [key, schema] : properties_.items()) keys.push_back(key);
     Json object = open();
     object["properties"]["//"] = described("a comment", Json::object());
+    object["patternProperties"] = patterns_;
     object["patternProperties"][fmt::format("^({})[.+]", alternatives(keys))] = Json::object();
     object["additionalProperties"] = false;
     return object;
@@ -109,6 +121,7 @@ class Object {
 
  private:
   Json properties_ = Json::object();
+  Json patterns_ = Json::object();
   std::vector<std::string_view> required_;
 };
 

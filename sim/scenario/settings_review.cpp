@@ -11,7 +11,6 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
 #include "sim/scenario/merge.hpp"
-#include "sim/scenario/standard_keys.hpp"
 
 namespace orrery::scenario {
 namespace {
@@ -133,7 +132,7 @@ void SettingsReview::review_expectation(const Binding& binding, const JsonValue&
   if (condition == nullptr) return;
   for (const JsonMember& path : condition->members)
     require("if " + path.key, path.key_value(),
-            find_path(binding.root, path.key) != nullptr || is_settable_path(binding.system, released_path(path.key)),
+            find_path(binding.root, path.key) != nullptr || is_settable_path(binding.system, path.key),
             fmt::format(R"(unknown path "{}", so this expectation never applies; expected a path such as system.nodes)",
                         quotable(path.key)));
 }

@@ -101,8 +101,8 @@ void scale_times(JsonValue& root, const Reader& read) {
     const JsonValue* const value = given(object, key);
     return value == nullptr ? Duration(0) : Reader(reported_later).duration(*value).value_or(Duration(0));
   };
-  const TimeScale scale{thousandths, std::max(written(*duration, "max") - written(root, "calm"), Duration(0))};
-  change_times(root, {"calm"}, [&](Duration time) { return scale.limit(time); });
+  const TimeScale scale{thousandths, std::max(written(*duration, "max") - written(root, "recovery"), Duration(0))};
+  change_times(root, {"recovery"}, [&](Duration time) { return scale.limit(time); });
   for (const std::string_view key : {"duration", "faults", "workload", "steps", "check"})
     if (JsonValue* const part = root.members.value_of(key)) scale.apply_within(*part);
 }

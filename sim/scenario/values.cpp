@@ -82,7 +82,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "VALUE | (== | != | < | <= | > | >=) VALUE | LOW..HIGH; a value is a number or a duration", "< 3s", ""},
 
     {Value::pace, "pace", "whether time or the script drives the run", "\"timed\" | \"steps\"", "timed", "", kPaces},
-    {Value::luck, "luck", "how random choices are made: by the seed, or with default values (\"quiet\")",
+    {Value::luck, "randomness", "how random choices are made: by the seed, or with default values (\"quiet\")",
      "\"seed\" | \"quiet\"", "quiet", "", kLucks},
     {Value::partition, "partition", "groups of nodes that cannot reach each other, or a partition shape",
      "[[NODE, ...], ..., [\"rest\"]] | \"halves\" | \"one\" | \"bridge\" | \"overlapping-majorities\" | \"random\"",
@@ -159,7 +159,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "[{\"run\": \"1s\"}]", ""},
     {Value::budget, "budget", "the fault budget: how much may be faulty at once", "{nodes, ...} | \"none\"", "none",
      ""},
-    {Value::rare_paths, "rare_paths", "buggify points to enable", "\"seed\" | \"off\" | [NAME, ...]", "off", ""},
+    {Value::rare_paths, "buggify", "buggify points to enable", "\"seed\" | \"off\" | [NAME, ...]", "off", ""},
     {Value::check, "check", "properties to check",
      "[CLAIM | !CLAIM | {claim, within} | {id, always | never | eventually | sometimes: CONDITION, within}, ...]",
      "[{\"id\": \"two\", \"never\": \"count(busy) == 2\"}]", ""},

@@ -130,7 +130,7 @@ void shorten_run(JsonValue& root) {
   const std::optional<Duration> faults = fixed_time_in(*duration, "faults");
   if (!longest || !faults || *faults == Duration(0)) return;
   duration->members.erase("faults");
-  const Duration written = *longest - fixed_time_in(root, "calm").value_or(Duration(0));
+  const Duration written = *longest - fixed_time_in(root, "recovery").value_or(Duration(0));
   const JsonValue* const expect = given(root, "expect");
   if (*faults >= written || (expect != nullptr && expects_results(*expect)) || has_expected_operation(root)) {
     duration->members.erase("after_recovery");  // some states are reached only late in the recovery period

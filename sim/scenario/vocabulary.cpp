@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "algorithms/process/enum_names.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::scenario {
@@ -45,10 +46,10 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"pace", Value::pace,
      "what drives the run: simulated time (\"timed\"), or only the script (\"steps\"), so that nothing happens unless "
      "a step causes it"},
-    {"luck", Value::luck,
+    {"randomness", Value::luck,
      "how random choices are made: by the seed (\"seed\"), or by always taking the default value (\"quiet\")"},
     {"stop", Value::condition, "a condition that ends the run"},
-    {"calm", Value::duration, "the recovery period: faults stop this long before the end of the run (default: 0s)"},
+    {"recovery", Value::duration, "the recovery period: faults stop this long before the end of the run (default: 0s)"},
     {"system", Value::system, "the system under test: its kind, nodes and options; required"},
     {"zones", Value::sets, "named sets of nodes that share a location"},
     {"groups", Value::sets, "names for sets of nodes"},
@@ -60,7 +61,7 @@ constexpr std::array kTopLevel = std::to_array<Keyword>({
     {"faults", Value::faults, "the faults to inject"},
     {"steps", Value::steps, "a script: each action starts when the previous one is done"},
     {"budget", Value::budget, "the fault budget: how much may be faulty at once (default: a minority of the servers)"},
-    {"rare_paths", Value::rare_paths,
+    {"buggify", Value::rare_paths,
      "buggify points, rare code paths that the simulator takes more often: \"seed\", \"off\" or their names"},
     {"mutants", Value::mutants, "seeded bugs to enable"},
     {"strict", Value::flag,
@@ -151,7 +152,6 @@ constexpr std::array kDraw = with_note({
     {"messages", Value::count, "the maximum number of messages to show"},
     {"pages", Value::count, "the maximum number of pages"},
     {"build", Value::count, "the number of stages in which the diagram is revealed"},
-    {"window", Value::duration, "obsolete: a scenario with this key runs, but cannot be drawn"},
     {"x", Value::words, "the x axis: a path listed in `sweep`, or a statistic"},
     {"y", Value::words, "the y axis: statistics"},
     {"by", Value::words, "settings that `sweep` varies; the chart has one curve for each of their values"},
@@ -249,7 +249,7 @@ constexpr std::array kBudget = with_note({
     {"clock", Value::duration, "the maximum skew that random faults may cause between the servers' wall clocks"},
 });
 constexpr std::array kClaim = with_note({
-    {"claim", Value::claim, "a property or property group of the system, checked with the `within` given here"},
+    {"property", Value::claim, "a property or property group of the system, checked with the `within` given here"},
     {"id", Value::name, "a name for a property defined here"},
     {"always", Value::condition, "an invariant: the condition must be true after every event"},
     {"never", Value::condition, "an invariant: the condition must be false after every event"},
@@ -294,7 +294,7 @@ constexpr std::array kAction = std::to_array<Keyword>({
     {"chance", Value::chance, "probability that this entry is included in a given run; the seed decides"},
     {"for", Value::spread, "how long the fault lasts (a distribution)"},
     {"until", Value::time_or_condition, "the time or condition that ends the fault"},
-    {"stays", Value::flag,
+    {"permanent", Value::flag,
      "the fault continues through the recovery period (`recovery`), and liveness is checked while it is active"},
     {"stagger", Value::spread, "the action affects its nodes one at a time, at this interval (a distribution)"},
     {"heal_order", Value::heal_order, "the order in which nodes recover: \"same\" or \"shuffled\""},
@@ -307,7 +307,7 @@ constexpr std::array kParameters = std::to_array<Keyword>({
      "be cut short) or all. With unsynced and torn, the seed decides how much is lost; with `randomness`: \"quiet\", "
      "all unsynced data is"},
     {"factor", Value::number, "the factor by which the fault slows things down"},
-    {"share", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},
+    {"probability", Value::chance, "the fraction of messages affected, as a probability for each (default: 1)"},
     {"of", Value::nodes,
      "the nodes to partition (default: the servers); for DNS and TCP faults, the peers whose names or connections "
      "are affected (default: all)"},
@@ -446,6 +446,20 @@ std::vector<KeyTable> key_tables() {
           {"steps", kStepKeys},     {"steps", kStepParameters}, {"ask", kQuestion},
           {"ask.options", kOption}, {"workload.retry", kRetry}, {"expect.stats", kPublished},
           {"explore", kExplore},    {"shrink", kShrink},        {"duration", kRunLength}};
+}
+
+std::string_view verb_key(sim::Verb verb) { return verb == sim::Verb::erring ? "flaky" : orrery::name_of(verb); }
+
+std::vector<std::string> fault_verbs() {
+  std::vector<std::string> keys;
+  for (const sim::FaultKind& kind : sim::fault_kinds()) keys.emplace_back(verb_key(kind.verb));
+  return keys;
+}
+
+const sim::FaultKind* fault_with_verb(std::string_view key) {
+  for (const sim::FaultKind& kind : sim::fault_kinds())
+    if (verb_key(kind.verb) == key) return &kind;
+  return nullptr;
 }
 
 bool has_word(std::string_view list, std::string_view word) { return sim::has_word(list, word); }

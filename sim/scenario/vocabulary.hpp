@@ -56,6 +56,13 @@ struct Keyword {
 [[nodiscard]] std::span<const Keyword> action_keys();
 [[nodiscard]] std::span<const Keyword> action_parameters();
 
+/// A fault's verb as scenarios spell it. Traces and reports use the name of the enumerator.
+[[nodiscard]] std::string_view verb_key(sim::Verb verb);
+/// The verb_key() of every fault.
+[[nodiscard]] std::vector<std::string> fault_verbs();
+/// The fault with this verb_key(); null if there is none.
+[[nodiscard]] const sim::FaultKind* fault_with_verb(std::string_view key);
+
 /// All tables with where they stand, as in `network.links`.
 struct KeyTable {
   std::string_view path;  ///< empty: the top level

@@ -26,17 +26,16 @@ OptionValues consul_defaults() {
           {"lock_delay", Duration(15s)}};
 }
 
-/// Options for Raft's reads, membership changes and key-value sessions are accepted only so that old scenarios load.
+/// Locks have their own presets and timeouts, and no use for Raft's reads, membership changes and key-value sessions.
+constexpr std::array<std::string_view, 7> raft_options_left_out{
+    "preset", "client_timeout", "reads", "drift_bound", "catch_up_rounds", "voters_min", "sessions_max"};
+
 OptionSpec adapt_raft_option(OptionSpec spec) {
-  constexpr std::array<std::string_view, 5> unused{"reads", "drift_bound", "catch_up_rounds", "voters_min",
-                                                   "sessions_max"};
-  const bool is_used = std::ranges::count(unused, spec.name) == 0;
-  if (!is_used) spec.needs = "never";
   // Each client adds keepalives, checkpoints and retries to the log at a fixed rate. A smaller window is overload.
   if (spec.name.ends_with("_in_flight"))
     spec.lower_ends.push_back(multiple_of(spec.name == "max_bytes_in_flight" ? 512 : 8, "clients"));
-  spec.store = [is_used, store = spec.store](void* options, const OptionValue& value) {
-    if (is_used) store(&static_cast<LockOptions*>(options)->raft, value);
+  spec.store = [store = spec.store](void* options, const OptionValue& value) {
+    store(&static_cast<LockOptions*>(options)->raft, value);
   };
   return spec;
 }
@@ -109,7 +108,7 @@ OptionSpec adapt_raft_option(OptionSpec spec) {
             .cluster_wide());
   }
   for (const OptionSpec& spec : raft::option_specs())
-    if (spec.name != "client_timeout" && spec.name != "preset") all.push_back(adapt_raft_option(spec));
+    if (std::ranges::count(raft_options_left_out, spec.name) == 0) all.push_back(adapt_raft_option(spec));
   return all;
 }
 

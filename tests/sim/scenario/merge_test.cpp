@@ -57,8 +57,8 @@ TEST_CASE("objects merge by key, anything else replaces, null removes") {
       {R"({"l": [{"id": "x", "v": 1}, {"id": "y"}]})", R"({"l.x.v": 2})", R"({"l":[{"id":"x","v":2},{"id":"y"}]})"},
       {R"({"l": [{"id": "x", "v": 1}]})", R"({"l": {"x": {"w": 2}}})", R"({"l":[{"id":"x","v":1,"w":2}]})"},
       {R"({"l": [{"id": "x"}, {"id": "y"}]})", R"({"l.x": null})", R"({"l":[{"id":"y"}]})"},
-      {R"({"check": [{"claim": "c", "within": 1}]})", R"({"check.c.within": 2})",
-       R"({"check":[{"claim":"c","within":2}]})"},
+      {R"({"check": [{"property": "c", "within": 1}]})", R"({"check.c.within": 2})",
+       R"({"check":[{"property":"c","within":2}]})"},
       // A pick is one value.
       {R"({"a": {"pick": [1]}})", R"({"a": {"pick": [2, 3]}})", R"({"a":{"pick":[2,3]}})"},
       {R"({"a": {"b": 1}})", R"({"a": {"pick": [2, 3]}})", R"({"a":{"pick":[2,3]}})"},

@@ -18,8 +18,7 @@ TEST_CASE("every word of the format and of the systems is in the schema") {
     CHECK(definitions["scenario"]["properties"].contains(std::string(keyword.name)));
   for (const ValueSpec& spec : value_specs()) CHECK(definitions.contains(std::string(spec.name)));
   const std::string faults = definitions["faults"].dump();
-  for (const std::string_view verb : enum_names<sim::Verb>)
-    CHECK(faults.find(fmt::format("\"{}\":", verb)) != std::string::npos);
+  for (const std::string& verb : fault_verbs()) CHECK(faults.find(fmt::format("\"{}\":", verb)) != std::string::npos);
   const nlohmann::json& lamp = definitions["system"]["allOf"][0]["then"]["properties"];
   for (const OptionSpec& option : lamp::system().options) {
     CAPTURE(option.name);

@@ -17,7 +17,7 @@
 
 #include "algorithms/catalog.hpp"
 #include "sim/scenario/json_document.hpp"
-#include "sim/scenario/standard_keys.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tests/support/swarm.hpp"
 
@@ -31,7 +31,6 @@ constexpr std::string_view loses_promises = "what was acknowledged is gone, whic
 constexpr std::string_view a_story = "for scripts and lessons: it says what comes, and leaves nothing to luck";
 constexpr std::string_view a_picture = "changes the picture alone";
 constexpr std::string_view fixed_members = "nobody changes the members of a lock service";
-constexpr std::string_view through_the_log = "every request of a lock goes through the log";
 constexpr std::string_view breaks_locks = "without it locks break by design: the scenarios of single faults show how";
 
 const std::map<std::string, std::string_view> exceptions{
@@ -57,11 +56,6 @@ const std::map<std::string, std::string_view> option_exceptions{
     {"quorum", "a majority, or locks break by design"},
     {"client_timeout", "the workload's `timeout` says it"},
     {"members", fixed_members},
-    {"catch_up_rounds", fixed_members},
-    {"voters_min", fixed_members},
-    {"reads", through_the_log},
-    {"drift_bound", through_the_log},
-    {"sessions_max", "sessions of locks end by their time"},
     {"weight", "the operators' `weight` and `per_node` change it"},
     {"preset", "it gives other options their values"},
     {"shown_keys", a_picture},
@@ -89,7 +83,7 @@ class Drawn {
     std::ifstream file(path, std::ios::binary);
     const std::string text(std::istreambuf_iterator<char>(file), {});
     ErrorList errors;
-    return with_released_keys(read_json(path.string(), text), errors);
+    return migrated(read_json(path.string(), text), errors);
   }
   /// Of the file or of the one that it extends.
   static std::string kind_of(const fs::path& path) {
@@ -127,7 +121,7 @@ class Drawn {
   void read_action(const JsonValue& action) {
     std::string verb;
     for (const sim::FaultKind& spec : sim::fault_kinds()) {
-      const std::string name(orrery::name_of(spec.verb));
+      const std::string name(verb_key(spec.verb));
       // A verb may also be the parameter of another: `degrade` has `duplicate`.
       if (action.find(name) != nullptr && (verb.empty() || !has_word(spec_named(verb).parameters, name))) verb = name;
     }
@@ -142,7 +136,7 @@ class Drawn {
   }
   static const sim::FaultKind& spec_named(const std::string& name) {
     return *std::find_if(sim::fault_kinds().begin(), sim::fault_kinds().end(),
-                         [&](const sim::FaultKind& spec) { return orrery::name_of(spec.verb) == name; });
+                         [&](const sim::FaultKind& spec) { return verb_key(spec.verb) == name; });
   }
 
   std::string kind_;
@@ -163,7 +157,7 @@ Words language() {
   Words words;
   for (const sim::FaultKind& spec : sim::fault_kinds()) {
     if (sim::needs_machine(spec.verb)) continue;
-    const std::string verb(orrery::name_of(spec.verb));
+    const std::string verb(verb_key(spec.verb));
     words.insert(verb);
     for (const Keyword& parameter : action_parameters())
       if (has_word(spec.parameters, parameter.name) && !parameter.help.starts_with("for unmodified binaries"))

@@ -57,7 +57,7 @@ class FixedPrograms(ScenarioRuns):
     def test_a_driver_has_its_time_to_finish(self) -> None:
         self.use("mailer.json")
         small = self.minimized()
-        self.assertEqual((small["duration"], small["calm"]), ("60s", "50s"))
+        self.assertEqual((small["duration"], small["recovery"]), ("60s", "50s"))
         self.assertIn("mailer crashes (kill)", small["about"])
 
     def test_a_fault_that_was_active_at_the_failure_still_ends(self) -> None:

@@ -73,7 +73,7 @@ class Minimizing(ScenarioRuns):
         report, small = self.shrink("--jobs", "1")
         self.assertGreater(report["actions"]["before"], 10)
         self.assertEqual([fault.get("crash") for fault in small["faults"]], ["n1"])
-        self.assertEqual(small["luck"], "quiet")
+        self.assertEqual(small["randomness"], "quiet")
         self.assertLess(report["events"]["after"], report["events"]["before"])
         self.assertLessEqual(report["tries"], 15)
         in_parallel, same = self.shrink("--jobs", "3")
@@ -158,7 +158,7 @@ class Minimizing(ScenarioRuns):
         report, small = self.shrink("--jobs", "1")
         self.assertEqual([fault.get("pause") for fault in small["faults"]], ["n1"])
         self.assertLess(float(small["duration"].removesuffix("s")), 4)
-        self.assertEqual(small["calm"], "1s")
+        self.assertEqual(small["recovery"], "1s")
         self.assertLess(4 * report["events"]["after"], report["events"]["before"])
 
     @slow

@@ -310,7 +310,7 @@ TEST_CASE("a failure is minimized, names its programs, and is explained" * tier:
   REQUIRE(orrery({"shrink", file, "-o", folder.at("small.json")}).status == 0);
   const Json small = Json::parse(std::ifstream(folder.at("small.json")));
   CHECK(small.at("faults").size() == 1);
-  CHECK(small.at("luck") == "quiet");
+  CHECK(small.at("randomness") == "quiet");
   CHECK(small.at("system") == Json::parse(std::ifstream(file)).at("system"));
   CHECK(orrery({"run", folder.at("small.json")}).err.empty());
 

@@ -17,7 +17,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/guarded_json.hpp"
-#include "sim/scenario/standard_keys.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -78,7 +78,7 @@ std::string why_no_scenario(const nlohmann::json& json) {
   std::vector<std::string> keys;
   std::size_t shared = 0;
   for (const auto& [key, value] : json.items()) {
-    const bool known = scenario::find_keyword(scenario::top_level_keys(), scenario::released_path(key)) != nullptr;
+    const bool known = scenario::find_keyword(scenario::top_level_keys(), scenario::migrated_path(key)) != nullptr;
     shared += known ? 1 : 0;
     if (!known) keys.push_back(key);
   }

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/scenario/standard_keys.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
@@ -132,10 +132,8 @@ std::string_view last_step(std::string_view path) { return path.substr(path.rfin
 bool is_spelling_of_key(std::string_view name, const Term& term) {
   if (term.kind != "key" && term.kind != "verb") return false;
   const std::string_view key = last_step(term.name);
-  const std::string parent = term.name.substr(0, term.name.size() - key.size());
-  return std::ranges::any_of(scenario::spellings_of(key), [&](std::string_view spelling) {
-    return name == spelling || name == parent + std::string(spelling);
-  });
+  const std::string_view old = scenario::old_spelling(key);
+  return name == key || name == old || name == term.name.substr(0, term.name.size() - key.size()) + std::string(old);
 }
 
 int describe_command(Console& console, DescribeOptions options) {

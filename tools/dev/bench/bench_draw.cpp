@@ -22,7 +22,7 @@ namespace {
 
 /// Five servers under load, with a crash and a partition every few seconds.
 constexpr std::string_view scenario_text = R"({
-  "orrery": 1, "name": "A long run", "duration": "100000s", "calm": "1s",
+  "orrery": 1, "name": "A long run", "duration": "100000s", "recovery": "1s",
   "system": {"kind": "raft", "nodes": 5},
   "network": {"latency": "1ms..5ms", "loss": 0.01},
   "workload": [{"id": "kv", "kind": "kv", "clients": 2, "rate": "100/s"}],

@@ -43,10 +43,11 @@ Searched search_whole(const sim::World& root, const explore::Budget& budget) {
 }  // namespace
 
 void bench_explore(std::vector<Figure>& figures) {
-  const sim::Plan plan = scenario::load("explore.json", R"({"name": "three servers", "pace": "steps", "luck": "quiet",
+  const sim::Plan plan =
+      scenario::load("explore.json", R"({"name": "three servers", "pace": "steps", "randomness": "quiet",
     "system": {"kind": "raft", "nodes": 3}, "check": ["raft"], "steps": [{"freeze": true}]})",
-                                        catalog())
-                             .front();
+                     catalog())
+          .front();
   sim::World root = sim::make_world(plan, 1);
   root.freeze();
   root.dismiss_director();

@@ -17,7 +17,7 @@ constexpr std::array<const char*, 8> kinds{
     R"json({{"id": "f{0}", "at": "{1}ms", "crash": "1 of servers & !leader", "for": "1ms..5s"}})json",
     R"json({{"id": "f{0}", "every": "exp({1}s)", "partition": [["n1", "n2"], ["rest"]], "for": "exp(2s)"}})json",
     R"json({{"id": "f{0}", "when": "n2.term >= {1} and count(leader) == 1", "pause": "leader", "for": "50ms"}})json",
-    R"json({{"id": "f{0}", "drop": "AppendEntries[entries>0]#{1}.. [n1,n2]->!leader", "share": 0.25}})json",
+    R"json({{"id": "f{0}", "drop": "AppendEntries[entries>0]#{1}.. [n1,n2]->!leader", "probability": 0.25}})json",
     R"json({{"id": "f{0}", "degrade": "n1<->servers", "loss": 0.1, "latency": "tail(2ms, 200ms)"}})json",
     R"json({{"id": "f{0}", "when": "fact BecameLeader[term>={1}] by n3", "disk_stall": "n3", "for": "0s..1s"}})json",
     R"json({{"id": "f{0}", "at": "{1}ms", "clock_drift": "all", "ppm": "-500..500", "for": "9s"}})json",
@@ -25,7 +25,7 @@ constexpr std::array<const char*, 8> kinds{
 
 std::string scenario_of(std::size_t faults) {
   std::string text =
-      R"({"orrery": 1, "name": "long", "duration": "600s", "calm": "10s", "system": {"kind": "raft", "nodes": 5},)"
+      R"({"orrery": 1, "name": "long", "duration": "600s", "recovery": "10s", "system": {"kind": "raft", "nodes": 5},)"
       R"( "workload": [{"id": "kv", "kind": "kv", "clients": 4, "rate": "100/s"}], "check": ["raft"], "faults": [)";
   for (std::size_t i = 0; i < faults; ++i) {
     if (i > 0) text += ",\n";

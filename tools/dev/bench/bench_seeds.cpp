@@ -11,7 +11,7 @@ namespace orrery::bench {
 namespace {
 
 sim::Plan plan_with(const std::string& faults) {
-  return scenario::load("seeds.json", R"json({"orrery": 1, "name": "seeds", "duration": "60s", "calm": "10s",
+  return scenario::load("seeds.json", R"json({"orrery": 1, "name": "seeds", "duration": "60s", "recovery": "10s",
     "system": {"kind": "raft", "nodes": 5},
     "network": {"latency": "1ms..5ms", "loss": 0.01, "duplicate": 0.02},
     "workload": [{"id": "kv", "kind": "kv", "clients": 4, "rate": "100/s", "keys": 8}],
@@ -29,7 +29,7 @@ constexpr const char* storm = R"json(
     {"id": "split", "every": "exp(7s)", "partition": "random", "for": "exp(2s)"},
     {"id": "one_way", "every": "exp(8s)", "cut": "1 of servers->1 of servers", "for": "2s"},
     {"id": "clocks", "clock_drift": "all", "ppm": "-500..500"},
-    {"id": "zap", "every": "exp(3s)", "drop": "AppendEntriesReply", "share": 0.5, "for": "1s"})json";
+    {"id": "zap", "every": "exp(3s)", "drop": "AppendEntriesReply", "probability": 0.5, "for": "1s"})json";
 
 }  // namespace
 

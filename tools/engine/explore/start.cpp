@@ -123,7 +123,7 @@ bool is_checkable_from_boot(const System& system, Json document, const Json& ite
 }
 
 Json at_beginning(const Json& original, const sim::Plan& plan, std::vector<sim::WrittenClaim>& left_out) {
-  Json document{{"orrery", 1}, {"name", "explored"}, {"about", "explored"}, {"pace", "steps"}, {"luck", "quiet"}};
+  Json document{{"orrery", 1}, {"name", "explored"}, {"about", "explored"}, {"pace", "steps"}, {"randomness", "quiet"}};
   for (const char* key : {"strict", "system", "zones", "groups", "clock", "per_node", "mutants"})
     if (original.contains(key)) document[key] = original[key];
   if (const Json order = order_in(original); !order.empty()) document["network"] = order;
@@ -131,7 +131,7 @@ Json at_beginning(const Json& original, const sim::Plan& plan, std::vector<sim::
     document["disk"] = {{"size", original["disk"]["size"]}};
   document["steps"] = Json::array({{{"freeze", true}}});
   for (const Json& item : original.value("check", Json::array())) {
-    const bool is_written = item.is_object() && !item.contains("claim");
+    const bool is_written = item.is_object() && !item.contains("property");
     const auto own =
         std::ranges::find(plan.written_claims, is_written ? item.value("id", "") : "", &sim::WrittenClaim::id);
     if (own == plan.written_claims.end() || is_checkable_from_boot(*plan.system, document, item, *own))

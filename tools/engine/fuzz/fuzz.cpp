@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/digest.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
@@ -27,7 +28,7 @@ namespace {
 std::string digest_of_contents(const std::vector<scenario::Scenario>& scenarios) {
   std::uint64_t hash = 0;
   for (const scenario::Scenario& each : scenarios)
-    hash = mix(hash, name_hash(scenario::canonical_text(each.document.root)));
+    hash = mix(hash, name_hash(scenario::hashed_text(each.document.root)));
   return fmt::format("{:016x}", hash);
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "sim/scenario/guarded_json.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/host.hpp"
@@ -75,7 +76,11 @@ void read_manifest(const std::string& text, SavedOrigin& origin) {
   const trace::Json json = scenario::parse_json(text);
   if (json.at("schema") != manifest_schema) throw BadInput(fmt::format("expected the schema {}", manifest_schema));
   if (json.at("digest") != origin.digest) return;
-  origin.original.copy = json.at("original");
+  scenario::ErrorList ignored;
+  scenario::JsonValue copy =
+      scenario::migrated(scenario::read_json("original", trace::line_of(json.at("original"))), ignored);
+  scenario::drop_removed_settings(copy);
+  origin.original.copy = scenario::parse_json(formatted(copy));
   json.at("files").get_to(origin.files);
   json.at("machine").get_to(origin.machine);
   for (const trace::Json& each : json.at("checkpoints")) origin.checkpoints.push_back({each.at(0), each.at(1)});

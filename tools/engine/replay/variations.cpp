@@ -52,8 +52,8 @@ bool can_be_loaded_again(const Target& target) {
 
 /// The file with the faults, the load and the duration of its earlier copy.
 trace::Json with_earlier_faults(trace::Json file, const trace::Json& copy) {
-  for (const char* const key :
-       {"faults", "budget", "workload", "duration", "calm", "stop", "network", "disk", "clock", "luck", "rare_paths"})
+  for (const char* const key : {"faults", "budget", "workload", "duration", "recovery", "stop", "network", "disk",
+                                "clock", "randomness", "buggify"})
     if (copy.contains(key))
       file[key] = copy[key];
     else
@@ -72,7 +72,7 @@ scenario::Scenario expecting_pass(const scenario::Scenario& scenario) {
 
 std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& saved) {
   trace::Json file = scenario_json(expecting_pass(saved));
-  file.erase("luck");
+  file.erase("randomness");
   std::vector<scenario::Scenario> variations{scenario_from(file, saved)};
   if (has_own_fault_model(saved.plan)) return variations;  // it may rule out faults at other times
   for (const int shift : fault_shifts_ms)

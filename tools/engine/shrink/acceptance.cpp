@@ -73,7 +73,8 @@ bool keeps_recovery(const Json& file, const Recorded& original) {
   if (is_list_of_steps(file) ||
       !(original.eventual || original.backend().runs_binaries || has_own_fault_model(original.plan)))
     return true;
-  return have_same(file, original.document, may_end_earlier(original) ? "calm budget" : "calm budget duration") &&
+  return have_same(file, original.document,
+                   may_end_earlier(original) ? "recovery budget" : "recovery budget duration") &&
          std::ranges::all_of(faults_in(file), [&](const Json& fault) { return is_original_fault(fault, original); });
 }
 

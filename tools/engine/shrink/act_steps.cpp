@@ -12,6 +12,7 @@
 
 #include "sim/language/words.hpp"
 #include "sim/run/timer_words.hpp"
+#include "sim/scenario/vocabulary.hpp"
 #include "sim/trace/operation_text.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/engine/executor/start_world.hpp"
@@ -97,7 +98,7 @@ Json verb_for(const sim::Plan& plan, const explore::Act& act) {
       step["replace"] = nodes;
       break;
     case MoveKind::action:
-      step[std::string(name_of(plan.faults.at(plan.steps.at(move.what).index).verb))] = nodes;
+      step[std::string(scenario::verb_key(plan.faults.at(plan.steps.at(move.what).index).verb))] = nodes;
       break;
     case MoveKind::boot:
     case MoveKind::run:
@@ -151,7 +152,7 @@ Json idle_client(std::string_view name, const std::string& operation) {
 }
 
 Json file_for_rules(const Json& original, const sim::Plan& plan, const FaultRules& rules) {
-  Json file{{"orrery", 1}, {"name", plan.name}, {"pace", "steps"}, {"luck", "quiet"}};
+  Json file{{"orrery", 1}, {"name", plan.name}, {"pace", "steps"}, {"randomness", "quiet"}};
   for (const char* key : {"strict", "system", "zones", "groups", "mutants", "check"})
     if (original.contains(key)) file[key] = original[key];
   if (rules.ordered) file["network"]["ordered"] = true;

@@ -28,7 +28,7 @@ namespace {
 Json checks_of_system(const Json& document) {
   Json checks = Json::array();
   for (const Json& item : document.value("check", Json::array()))
-    if (!item.is_object() || item.contains("claim")) checks.push_back(item);
+    if (!item.is_object() || item.contains("property")) checks.push_back(item);
   return checks;
 }
 
@@ -65,7 +65,7 @@ sim::Plan plan_for_search(Json file, const System* system, const FaultRules& rul
   const auto range = [](DurationRange each) {
     return fmt::format("{}..{}", print_duration(each.min), print_duration(each.max));
   };
-  for (const char* key : {"pace", "luck"}) file.erase(key);
+  for (const char* key : {"pace", "randomness"}) file.erase(key);
   file["duration"] = "1000h";
   file["network"]["latency"] = range(rules.latency);
   file["disk"]["sync"] = range(rules.sync);

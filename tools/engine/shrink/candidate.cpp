@@ -63,7 +63,7 @@ std::optional<Candidate> read_candidate(Json json) {
   return Candidate{std::move(json.at(0)), number(1), std::move(fell), json.at(6).get<bool>()};
 }
 
-bool is_quiet(const Json& file) { return file.value("luck", "") == "quiet"; }
+bool is_quiet(const Json& file) { return file.value("randomness", "") == "quiet"; }
 
 bool is_list_of_steps(const Json& file) { return file.value("pace", "") == "steps"; }
 

@@ -10,6 +10,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/load.hpp"
+#include "sim/scenario/vocabulary.hpp"
 #include "tools/engine/shrink/act_steps.hpp"
 #include "tools/engine/shrink/fault_list.hpp"
 
@@ -49,10 +50,11 @@ Draft::Draft(const Recorded& recorded, Keep keep)
   const Json& original = recorded.document;
   const sim::Plan& plan = recorded.plan;
   for (const sim::ActRecorder::RecordedAction& each : recorded.actions) {
-    Action& action = actions_.emplace_back(Action{each.verb});
+    const sim::FaultKind& kind = *sim::find_fault_kind(each.verb);
+    Action& action = actions_.emplace_back(Action{std::string(scenario::verb_key(kind.verb))});
     if (const Json* element = element_of(original, plan, each.id))
       for (const auto& [key, value] : element->items())
-        if (sim::has_word(sim::find_fault_kind(each.verb)->parameters, key)) action.parameters[key] = value;
+        if (sim::has_word(kind.parameters, key)) action.parameters[key] = value;
   }
   for (const sim::NodeSetup& node : plan.nodes)
     if (!node.group.empty()) added_names_.push_back(node.name);
@@ -65,7 +67,7 @@ Draft::Draft(const Recorded& recorded, Keep keep)
   else if (!order_.empty())
     kept_["network"] = order_;
   for (std::size_t i = 0; keep == Keep::buggify && i < system_->rare_paths.size(); ++i)
-    if ((plan.system_setup.rare_paths >> i & 1U) != 0) kept_["rare_paths"].push_back(system_->rare_paths[i].site.name);
+    if ((plan.system_setup.rare_paths >> i & 1U) != 0) kept_["buggify"].push_back(system_->rare_paths[i].site.name);
   if (fixed_names_.empty()) fixed_names_ = system_->server_names;
   keep_claims(original, plan, recorded.failure.claim);
 }
@@ -83,12 +85,12 @@ void Draft::keep_claims(const Json& original, const sim::Plan& plan, const std::
   for (const Json& item : original["check"]) {
     // It is dear, and says nothing of another failure.
     if (item == linearizable_claim.name && violated != linearizable_claim.name) continue;
-    const bool own = item.is_object() && !item.contains("claim");
+    const bool own = item.is_object() && !item.contains("property");
     if (own && item.value("id", "") != violated) continue;
-    if (item.is_object() && !own && item["claim"] != violated) {
+    if (item.is_object() && !own && item["property"] != violated) {
       const auto& bundles = plan.system->bundles;
       const auto bundle =
-          std::ranges::find_if(bundles, [&](const BundleSpec& each) { return item["claim"] == each.name; });
+          std::ranges::find_if(bundles, [&](const BundleSpec& each) { return item["property"] == each.name; });
       if (bundle == bundles.end()) continue;
     }
     check.push_back(item);
@@ -122,7 +124,7 @@ Json Draft::frame(const sim::ReplaySetup& setup) const {
 Json Draft::file(const sim::Counterexample& run, const sim::Plan& plan, Json about) const {
   Json root = std::move(about);
   root["pace"] = "steps";
-  root["luck"] = "quiet";
+  root["randomness"] = "quiet";
   root.update(frame(run.setup));
   for (const explore::Act& act : run.acts) {
     add_act(root, plan, act);
@@ -144,7 +146,7 @@ std::optional<sim::Plan> Draft::plan(const sim::ReplaySetup& setup) const {
     root["network"]["latency"] = "0s";
     root["disk"] = {{"sync", "0s"}};
   } else {
-    root["luck"] = "quiet";
+    root["randomness"] = "quiet";
   }
   if (kept_.contains("check")) root["check"] = kept_["check"];
   const Json placeholder{{"note", "no act refers to this step"}};
@@ -192,8 +194,8 @@ std::vector<std::string> Draft::removable() const {
   for (const auto& [key, value] : kept_["system"].items())
     if (key != "kind" && key != "nodes") paths.push_back("/system/" + key);
   for (const auto& [key, value] : kept_.items())
-    if (key != "system" && key != "mutants" && key != "check" && key != "rare_paths") paths.push_back("/" + key);
-  for (const char* list : {"mutants", "check", "rare_paths"})
+    if (key != "system" && key != "mutants" && key != "check" && key != "buggify") paths.push_back("/" + key);
+  for (const char* list : {"mutants", "check", "buggify"})
     if (kept_.contains(list))
       for (std::size_t i = kept_[list].size(); i-- > 0;) paths.push_back(fmt::format("/{}/{}", list, i));
   return paths;

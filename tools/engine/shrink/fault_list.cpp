@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/scenario/vocabulary.hpp"
 #include "tools/engine/shrink/candidate.hpp"
 
 namespace orrery::tools {
@@ -27,7 +28,7 @@ Json faults_in(const Json& file) { return file.value("faults", Json::array()); }
 const sim::FaultKind& kind_of_entry(const Json& entry) {
   // `duplicate` is also a parameter of `degrade`, which comes first in the table.
   for (const sim::FaultKind& kind : sim::fault_kinds())
-    if (entry.contains(name_of(kind.verb))) return kind;
+    if (entry.contains(scenario::verb_key(kind.verb))) return kind;
   return sim::fault_kind(sim::Verb::op);
 }
 

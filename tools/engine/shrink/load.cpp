@@ -65,7 +65,7 @@ Json with_load_until(Json file, Duration end, const PhaseTimes& times) {
   // The setup must finish within `duration` too.
   constexpr Duration unit = std::chrono::milliseconds(100);
   const Duration needed = std::max(end - times.setup_end, times.setup_end);
-  const Duration duration = (needed / unit + 1) * unit + duration_in(file, "calm").value_or(Duration(0));
+  const Duration duration = (needed / unit + 1) * unit + duration_in(file, "recovery").value_or(Duration(0));
   if (declared(file, "duration") == true && duration < duration_in(file, "duration")) {
     file["duration"] = print_duration(duration);
     leave_time_for_properties(file);

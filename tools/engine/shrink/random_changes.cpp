@@ -182,9 +182,9 @@ class RandomChanges {
 /// The current candidate with default choices, and with time for a failure that comes later. It has not been run.
 Candidate start_of_step(const Reduction& reduction) {
   Candidate start = reduction.current();
-  start.file["luck"] = "quiet";
-  for (const char* key : {"seed", "rare_paths"}) start.file.erase(key);
-  if (!reduction.recorded().eventual && start.file.contains("duration") && !start.file.contains("calm"))
+  start.file["randomness"] = "quiet";
+  for (const char* key : {"seed", "buggify"}) start.file.erase(key);
+  if (!reduction.recorded().eventual && start.file.contains("duration") && !start.file.contains("recovery"))
     start.file["duration"] = rounded(2 * start.fell.at + std::chrono::milliseconds(200), 2);
   return start;
 }

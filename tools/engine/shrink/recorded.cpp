@@ -133,7 +133,7 @@ Json with_one_check(Json document, const std::string& claim) {
   Json only = claim;
   if (const auto check = document.find("check"); check != document.end())
     for (const Json& item : *check)
-      if (item.is_object() && (item.value("id", "") == claim || item.value("claim", "") == claim)) only = item;
+      if (item.is_object() && (item.value("id", "") == claim || item.value("property", "") == claim)) only = item;
   Json kept = Json::array({only});
   for (const Json& item : document.value("check", Json::array()))  // a promoted suspicion may be the violation
     if (item.is_string() && item.get<std::string>().find("suspicion.") <= 1) kept.push_back(item);

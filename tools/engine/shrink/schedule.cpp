@@ -10,6 +10,7 @@
 
 #include "sim/faults/plan_director.hpp"
 #include "sim/language/words.hpp"
+#include "sim/scenario/vocabulary.hpp"
 #include "sim/world/world.hpp"
 #include "tools/engine/shrink/act_steps.hpp"
 #include "tools/engine/shrink/fault_list.hpp"
@@ -40,7 +41,8 @@ Json line_of(const sim::World& world, const Json& element, const sim::Observer::
     for (const NodeId node : nodes) list.push_back(world.name(node));
     return list;
   };
-  const std::string verb(note.verb);
+  const sim::FaultKind* const kind = sim::find_fault_kind(note.verb);
+  const std::string verb(kind == nullptr ? note.verb : scenario::verb_key(kind->verb));
   Json line{{"at", print_duration(fault_time(world))}, {verb, element.value(verb, Json())}};
   if (!note.nodes.empty())
     line[verb] = note.nodes.size() == 1 ? Json(world.name(note.nodes.front())) : names(note.nodes);

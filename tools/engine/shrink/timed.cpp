@@ -26,11 +26,12 @@ using Pointer = Json::json_pointer;
 constexpr std::array<std::string_view, 6> always_kept{"orrery", "name", "system", "mutants", "check", "expect"};
 /// Kept for liveness failures. Without these, a deadline could be missed that was never promised, or for work that was
 /// never requested.
-constexpr std::array<std::string_view, 6> kept_for_eventually{"calm", "budget", "duration", "grace", "for", "workload"};
+constexpr std::array<std::string_view, 6> kept_for_eventually{"recovery", "budget", "duration",
+                                                              "grace",    "for",    "workload"};
 
 bool is_kept(const Reduction& reduction, const Pointer& path, std::string_view key) {
   if (path.empty() && sim::contains(always_kept, key)) return true;
-  if (key == "kind" || key == "at" || key == "luck") return true;
+  if (key == "kind" || key == "at" || key == "randomness") return true;
   // With its default, a size such as that of a log may be reached only by a load that could otherwise be cut.
   if (path == Pointer("/system") && reduction.current().actions() > 2 * few_steps &&
       reduction.file()["system"][std::string(key)].is_number_integer())
@@ -148,10 +149,11 @@ Json with_early_end(const Reduction& reduction, Json file) {
   if (reduction.runs_are_slow()) {
     // With other seeds the failure may come a little later. Unmodified binaries are not run with enough seeds to tell.
     const Duration healed = end_of_faults(faults_in(file)).value_or(end);
-    end = std::max(end + end / 2 + std::chrono::seconds(1), healed + duration_in(file, "calm").value_or(Duration(0)));
+    end =
+        std::max(end + end / 2 + std::chrono::seconds(1), healed + duration_in(file, "recovery").value_or(Duration(0)));
     if (end + unit >= duration_in(file, "duration")) return file;
   } else {
-    file.erase("calm");
+    file.erase("recovery");
   }
   file["duration"] = print_duration((end / unit + 1) * unit);
   return file;
@@ -233,8 +235,8 @@ void pass::use_default_choices(Reduction& reduction) {
   if (reduction.runs_are_slow() && reduction.file().contains("faults") && !end_of_faults(reduction.file()["faults"]))
     return;
   Json quiet = reduction.file();
-  quiet["luck"] = "quiet";
-  for (const char* key : {"network", "rare_paths"}) quiet.erase(key);
+  quiet["randomness"] = "quiet";
+  for (const char* key : {"network", "buggify"}) quiet.erase(key);
   if (const Json order = order_in(reduction.file()); !order.empty()) quiet["network"] = order;
   // Servers get few tries, so they stay as close as possible to the run that failed.
   const bool keeps_network = reduction.runs_are_slow() || has_own_fault_model(reduction.recorded().plan);
@@ -244,7 +246,7 @@ void pass::use_default_choices(Reduction& reduction) {
     Json file = quiet;
     for (std::size_t k = 0; k < faults; ++k) {
       Json& fault = file["faults"][k];
-      if (fault.contains("drop")) fault.erase("share");  // default choices would never select such a message
+      if (fault.contains("drop")) fault.erase("probability");  // default choices would never select such a message
       if (i == 0) continue;
       for (const char* key : {"at", "for"}) {
         const std::optional<Duration> time = duration_in(fault, key);

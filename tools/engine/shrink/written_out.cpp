@@ -89,7 +89,7 @@ class Guess {
 
   [[nodiscard]] Json near(const Drawn& drawn) && {
     Json lines = drawn.faults;
-    for (Json& line : lines) line.erase("share");  // default choices would never select such a message
+    for (Json& line : lines) line.erase("probability");  // default choices would never select such a message
     shake(lines);
     if (!drawn.mishaps.empty() && below(4) != 0) append(lines, some_of(drawn.mishaps));
     append(lines, operations(drawn));
@@ -240,8 +240,8 @@ void pass::guess_default_run(Reduction& reduction) {
   if (!failing) return;
   const sim::Plan plan = plan_with_seed(*task.recorded.plan.system, from.file, from.seed);
   Json frame = lucky;
-  frame["luck"] = "quiet";
-  for (const char* key : {"seed", "rare_paths"}) frame.erase(key);
+  frame["randomness"] = "quiet";
+  for (const char* key : {"seed", "buggify"}) frame.erase(key);
   const auto first_hit = [&](std::uint64_t job) -> std::optional<Candidate> {
     std::optional<Drawn> other;
     for (std::uint64_t number = job * guesses_of_a_job; number < (job + 1) * guesses_of_a_job; ++number) {

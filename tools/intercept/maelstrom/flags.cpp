@@ -189,7 +189,7 @@ std::string scenario_of(const Flags& flags, std::uint64_t seed) {
             {"name", fmt::format("{} by {}", flags.workload, std::filesystem::path(flags.bin).filename().string())},
             {"seed", seed},
             {"duration", print_duration(end)},
-            {"calm", print_duration(end - limit)},
+            {"recovery", print_duration(end - limit)},
             {"stop", fmt::format("last.ops.ok == {}", nodes)},
             {"system", system_of(flags, workload, latency)},
             {"network", network_of(flags, latency)},

@@ -15,6 +15,7 @@
 #include "sim/plan/backend.hpp"
 #include "sim/plan/fault_kinds.hpp"
 #include "sim/run/result_of.hpp"
+#include "sim/scenario/vocabulary.hpp"
 #include "sim/world/twins.hpp"
 #include "tools/real/host/failure.hpp"
 #include "tools/real/live/real_nodes.hpp"
@@ -362,7 +363,7 @@ std::string why_not_live(const sim::Plan& plan) {
     if (sim::fault_kind(action.verb).is(sim::FaultKind::simulator_only))
       return fmt::format(
           R"(its fault "{}" is a {}, which can only be injected in the simulator; disable it with --set faults.{}=null)",
-          action.id, name_of(action.verb), action.id);
+          action.id, scenario::verb_key(action.verb), action.id);
   return {};
 }
 

@@ -14,7 +14,6 @@
 #include "sim/language/text_values.hpp"
 #include "sim/measure/statistic_names.hpp"
 #include "sim/plan/doubts.hpp"
-#include "sim/scenario/standard_keys.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/base/console/text.hpp"
 
@@ -248,15 +247,9 @@ void add_workloads(Terms& terms, const System& system) {
                      {{"operations", fmt::format("{}", fmt::join(workload.operations, ", "))}}});
 }
 
-void add_standard_key(Term& term, std::string_view released) {
-  if (scenario::standard_key(released) != released)
-    term.details.emplace_back("alias", scenario::standard_key(released));
-}
-
 void add_verbs(Terms& terms) {
   for (const sim::FaultKind& verb : sim::fault_kinds()) {
-    Term term{"verb", word_of(verb.verb), "", std::string(verb.help), {}};
-    add_standard_key(term, name_of(verb.verb));
+    Term term{"verb", std::string(scenario::verb_key(verb.verb)), "", std::string(verb.help), {}};
     if (!verb.parameters.empty()) term.details.emplace_back("parameters", verb.parameters);
     if (!verb.required.empty()) term.details.emplace_back("required", verb.required);
     term.details.emplace_back("lasts", !verb.is(sim::FaultKind::instant)
@@ -286,7 +279,7 @@ void add_grammar(Term& term, const scenario::ValueSpec& value) {
 std::string verbs_with(std::string_view parameter) {
   std::vector<std::string> verbs;
   for (const sim::FaultKind& verb : sim::fault_kinds())
-    if (scenario::has_word(verb.parameters, parameter)) verbs.push_back(word_of(verb.verb));
+    if (scenario::has_word(verb.parameters, parameter)) verbs.emplace_back(scenario::verb_key(verb.verb));
   return fmt::format("{}", fmt::join(verbs, ", "));
 }
 
@@ -299,7 +292,6 @@ void add_keys(Terms& terms) {
                 "",
                 std::string(key.help),
                 {{"value", fmt::format("{}: {}", value.name, value.about)}}};
-      add_standard_key(term, key.name);
       add_grammar(term, value);
       if (table.keys.data() == scenario::action_parameters().data())
         term.details.emplace_back("of", verbs_with(key.name));

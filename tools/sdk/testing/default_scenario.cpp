@@ -10,6 +10,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/json_document.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -48,11 +49,12 @@ constexpr std::array<DefaultFault, 11> default_faults{{
         "every": {"pick": ["exp(60ms)", "exp(600ms)"]}, "for": {"pick": ["exp(50ms)", "exp(500ms)"]}})j"},
     {&Faults::partitions, R"j({"id": "one_way", "chance": 0.2, "isolate": "1 of all",
         "direction": {"pick": ["in", "out"]}, "every": "exp(300ms)", "for": "exp(200ms)"})j"},
-    {&Faults::loss, R"j({"id": "loss", "chance": 0.5, "drop": "all->all", "share": {"pick": [0.02, 0.1, 0.3]}})j"},
-    {&Faults::delays, R"j({"id": "delay", "chance": 0.5, "delay": "all->all", "share": {"pick": [0.05, 0.3]},
+    {&Faults::loss,
+     R"j({"id": "loss", "chance": 0.5, "drop": "all->all", "probability": {"pick": [0.02, 0.1, 0.3]}})j"},
+    {&Faults::delays, R"j({"id": "delay", "chance": 0.5, "delay": "all->all", "probability": {"pick": [0.05, 0.3]},
         "by": {"pick": ["1ms..30ms", "1ms..500ms"]}})j"},
     {&Faults::duplicates, R"j({"id": "duplicate", "chance": 0.4, "duplicate": "all->all",
-        "share": {"pick": [0.02, 0.1]}, "by": {"pick": ["1ms..10ms", "1ms..500ms"]}})j"},
+        "probability": {"pick": [0.02, 0.1]}, "by": {"pick": ["1ms..10ms", "1ms..500ms"]}})j"},
     {&Faults::clock_errors, R"j({"id": "drift", "chance": 0.3, "clock_drift": "all", "ppm": "-500..500"})j"},
     {&Faults::clock_errors, R"j({"id": "jump", "chance": 0.3, "clock_jump": "1 of all", "clock": "wall",
         "every": "exp(400ms)", "by": "-2s..2s"})j"},
@@ -97,7 +99,10 @@ Json faults_of_test(const TestDefinition& test, const Json& groups) {
 
 /// RFC 7396, and `"key+"` appends to a list as it does in scenario files.
 void apply_patch(Json& scenario, const std::string& text) {
-  const Json patch = scenario::parse_json(tools::formatted("scenario()", text));
+  scenario::ErrorList errors;
+  const scenario::JsonValue written = scenario::migrated(scenario::read_json("scenario()", text), errors);
+  errors.throw_if_any();
+  const Json patch = scenario::parse_json(tools::formatted(written));
   if (!patch.is_object()) throw tools::BadInput("scenario(): expected a JSON object");
   for (const auto& [key, value] : patch.items()) {
     const std::string list = key.substr(0, key.size() - 1);
@@ -124,7 +129,7 @@ std::string scenario_of(const TestDefinition& definition) {
       {"orrery", 1},
       {"name", definition.title},
       {"duration", print_duration(definition.duration + recovery)},
-      {"calm", print_duration(recovery)},
+      {"recovery", print_duration(recovery)},
       {"system", {{"kind", definition.id}}},
       {"groups", groups},
       {"network", {{"latency", {{"pick", {"1ms..3ms", "0.2ms..10ms"}}}}, {"ordered", !definition.faults.reordering}}},

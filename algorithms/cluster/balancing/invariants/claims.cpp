@@ -109,7 +109,7 @@ std::span<const ClaimInfo> claim_infos() {
               "After faults and overload stop, requests succeed as they did before: there is no metastable failure.",
               std::chrono::seconds(10)}),
       sometimes_claim("cluster.ejection", "A backend is ejected as an outlier.",
-                      "one backend fails requests while the others do not: use the fault `erring`, or set "
+                      "one backend fails requests while the others do not: use the fault `flaky`, or set "
                       "`error.share` for one node",
                       "outlier.interval"),
       titled("A balancer enters panic mode",

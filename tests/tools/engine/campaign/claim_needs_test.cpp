@@ -49,6 +49,7 @@ TEST_CASE("prerequisites: an enabled option, a choice, any of several values, or
   CHECK(sim::has_what_it_needs(plan, "choice=slow"));
   CHECK(sim::has_what_it_needs(plan, "choice=quick|slow"));
   CHECK_FALSE(sim::has_what_it_needs(plan, "choice=quick|slower"));
+  CHECK_FALSE(sim::has_what_it_needs(plan, "missing=slow"));
   CHECK(sim::has_what_it_needs(plan, "count choice=slow"));
   CHECK_FALSE(sim::has_what_it_needs(plan, "count choice=slow flag"));
 }

@@ -179,7 +179,7 @@ void check_shrunk(const std::string& mutant) {
   CAPTURE(shrunk.text);
   CHECK(shrunk.minimal);
   const Json file = Json::parse(shrunk.text);
-  CHECK(file["luck"] == "quiet");
+  CHECK(file["randomness"] == "quiet");
   CHECK(file["expect"]["violates"] == shrunk.claim);
   for (const std::uint64_t seed : {1U, 2U, 77U}) {
     const sim::RunResult result = run_file(file, seed);

@@ -85,7 +85,7 @@ TEST_CASE("random operations of a workload are written out, and then every seed 
   const Ran shrunk = orrery({"shrink", lucky, "--seed", "101", "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   const Json file = Json::parse(read_file(small).value());
-  CHECK(file.at("luck") == "quiet");
+  CHECK(file.at("randomness") == "quiet");
   CHECK_FALSE(file.contains("workload"));
   CHECK(file.at("steps").at(0).at("op").get<std::string>().starts_with("put "));
   CHECK(file.at("steps").dump().find("watch coordinator") != std::string::npos);  // a timer of a node that is no server
@@ -106,7 +106,7 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   const Ran shrunk = orrery({"shrink", busy, "--time", "20s", "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   const Json file = Json::parse(read_file(small).value());
-  CHECK(file.at("luck") == "quiet");
+  CHECK(file.at("randomness") == "quiet");
   CHECK_FALSE(file.contains("workload"));
   CHECK(file.at("faults").at(0).at("op").get<std::string>().starts_with("acquire "));
   CHECK(file.at("origin").at("events").at("after") <= 300);

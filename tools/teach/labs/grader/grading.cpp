@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "algorithms/process/digest.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
@@ -105,7 +106,7 @@ std::string digest_of(const std::vector<Task>& tasks) {
     for (const scenario::Scenario& test : task.tests) {
       scenario::JsonValue root = test.document.root;
       if (scenario::JsonValue* const system = root.members.value_of("system")) system->members.erase("command");
-      all += canonical_text(root);
+      all += scenario::hashed_text(std::move(root));
     }
   }
   return fmt::format("{:08x}", mix(name_hash(all), all.size()) >> 32U);

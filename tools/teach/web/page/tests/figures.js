@@ -51,7 +51,7 @@ console.log(`${file}, ${seeds} seeds: ${rate(events, spent)} million events a se
 const { run } = ask({
   do: "open",
   text: JSON.stringify({
-    name: "Long", duration: "70s", calm: "2s", system: { kind: "raft", nodes: 5 }, network: { latency: "1ms..5ms" },
+    name: "Long", duration: "70s", recovery: "2s", system: { kind: "raft", nodes: 5 }, network: { latency: "1ms..5ms" },
     disk: { sync: "0.5ms..2ms" }, workload: [{ id: "kv", kind: "kv", clients: 2, rate: "60/s", mix: { put: 1 } }], check: ["raft"],
   }),
 });

@@ -204,7 +204,7 @@ test("everything can be done by keyboard", async () => {
 
 test("a long run says that it is not at its end, and goes on when it is asked to", async () => {
   const { tab, close } = await open(browser, `#text=${packed({
-    name: "Long", duration: "420s", calm: "2s", system: { kind: "raft", nodes: 5 }, network: { latency: "1ms..5ms" },
+    name: "Long", duration: "420s", recovery: "2s", system: { kind: "raft", nodes: 5 }, network: { latency: "1ms..5ms" },
     workload: [{ id: "kv", kind: "kv", clients: 2, rate: "60/s", mix: { put: 1 } }], check: ["raft"],
   })}`);
   const end = async (card) => {
