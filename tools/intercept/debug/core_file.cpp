@@ -17,6 +17,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/output/output_file.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/intercept/debug/thread_registers.hpp"
 #include "tools/intercept/linux/scheduler/proc_files.hpp"
 
@@ -85,6 +86,7 @@ Elf64_Ehdr core_header(std::size_t segments) {
                     0,
                     0,
                     0};
+  std::ranges::copy(tools::short_output_mark, &header.e_ident[EI_PAD]);
   return header;
 }
 

@@ -14,6 +14,7 @@
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/intercept/images/cache.hpp"
 #include "tools/intercept/images/directories.hpp"
 #include "tools/intercept/images/sha256.hpp"
@@ -163,6 +164,15 @@ ContainerImage part_of_pack(const ContainerImage& tree, const std::string& direc
   return part;
 }
 
+/// Adds Orrery's mark to the first block of a gzip file, whose header has no optional fields (RFC 1952, section 2.3).
+std::string with_gzip_comment(std::string_view first_block) {
+  constexpr std::size_t flags_offset = 3;
+  constexpr std::size_t header_size = 10;
+  std::string bytes(first_block);
+  bytes.at(flags_offset) = '\x10';  // FCOMMENT
+  return bytes.insert(header_size, std::string(tools::output_mark) + '\0');
+}
+
 }  // namespace
 
 PackedImages& packed_images() {
@@ -172,8 +182,14 @@ PackedImages& packed_images() {
 
 void write_pack(const std::string& path, const PackContents& contents, tools::OutputOptions options) {
   tools::OutputFile file(path, tools::OutputKind::pack, options);
-  write_tar([&](std::string_view bytes) { file.write(bytes); },
-            [&](const AddTarMember& add) { PackWriter(add).add_all(contents); });
+  bool has_begun = false;
+  const auto write = [&](std::string_view bytes) {
+    if (bytes.empty() || std::exchange(has_begun, true))
+      file.write(bytes);
+    else
+      file.write(with_gzip_comment(bytes));
+  };
+  write_tar(write, [&](const AddTarMember& add) { PackWriter(add).add_all(contents); });
   file.commit();
 }
 

@@ -11,6 +11,7 @@
 
 #include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/render/diagrams/scene/view_input.hpp"
 #include "tools/render/diagrams/views/all_views.hpp"
 #include "tools/render/events/text.hpp"
@@ -82,7 +83,8 @@ class MermaidText {
     const std::string title = escaped(fmt::format("{}{}, seed {}, {}", header.scenario,
                                                   header.variant.empty() ? "" : " (" + header.variant + ")",
                                                   header.seed, time_range_text(panel_.window)));
-    std::string out = fmt::format("sequenceDiagram\n  accTitle: {}\n  title {}\n", title, title);
+    std::string out =
+        fmt::format("sequenceDiagram\n  %% {}\n  accTitle: {}\n  title {}\n", tools::output_mark, title, title);
     if (!has_numbers_) out += "  autonumber\n";
     for (Index lane = 0; lane < panel_.lanes.size(); ++lane)
       out += fmt::format("  participant {} as {}\n", id_of(lane), escaped_name(panel_.lanes[lane].name.text));

@@ -17,6 +17,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/enum_names.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/render/events/run_model.hpp"
 #include "tools/render/exports/formats.hpp"
 
@@ -50,7 +51,7 @@ class Writer {
   }
 
   [[nodiscard]] std::string text() const {
-    std::string out = "{\"displayTimeUnit\":\"ms\",\"otherData\":{";
+    std::string out = fmt::format(R"({{"displayTimeUnit":"ms","otherData":{{"comment":"{}",)", tools::output_mark);
     out += fmt::format("\"scenario\":{},\"variant\":{},\"seed\":{},\"build\":{}", json_text(header_.scenario),
                        json_text(header_.variant), header_.seed, json_text(header_.build));
     out += "},\"traceEvents\":[\n";

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "tools/base/output/output_mark.hpp"
 #include "tools/render/traffic/payload_text.hpp"
 
 namespace orrery::traffic {
@@ -120,8 +121,9 @@ std::string PcapEncoder::file_header() {
   constexpr std::uint32_t magic = 0xA1B2'3C4D;
   constexpr std::uint32_t version = 0x0002'0004;
   constexpr std::uint32_t link_type_raw = 101;
-  return network_bytes(magic, 4) + network_bytes(version, 4) + network_bytes(0, 8) + network_bytes(ip_size_max, 4) +
-         network_bytes(link_type_raw, 4);
+  // Readers ignore the two reserved words after the version.
+  return network_bytes(magic, 4) + network_bytes(version, 4) + network_bytes(0, 4) +
+         std::string(tools::short_output_mark) + network_bytes(ip_size_max, 4) + network_bytes(link_type_raw, 4);
 }
 
 std::string PcapEncoder::records_of(const Packet& packet) {

@@ -15,6 +15,7 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/strategy_words.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/engine/campaign/going_past.hpp"
 #include "tools/engine/campaign/raft_activity_tally.hpp"
 #include "tools/engine/fuzz/baseline.hpp"
@@ -431,7 +432,8 @@ std::string markdown_summary(const campaign::Report& whole) {
   const std::vector<Tally> tallies = campaign::tallies_of(whole);
   const campaign::Report report = campaign::as_far_as_it_went(whole);
   std::string text = fmt::format(
-      "# Fuzzing campaign: {}\n\n{}, seeds {}{}, {}.\n", word_of(worst_verdict(tallies)), heading(report), report.seeds,
+      "<!-- {} -->\n# Fuzzing campaign: {}\n\n{}, seeds {}{}, {}.\n", output_mark, word_of(worst_verdict(tallies)),
+      heading(report), report.seeds,
       report.shard.of > 1 ? fmt::format(" (shard {}/{})", report.shard.index, report.shard.of) : "", report.build);
   if (!report.groups.empty()) {
     text +=

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/console/encodings.hpp"
+#include "tools/base/output/output_mark.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -55,7 +56,7 @@ std::string junit_suite_xml(const JunitSuite& suite) {
 }  // namespace
 
 std::string junit_xml(const std::vector<JunitSuite>& suites) {
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n";
+  std::string xml = fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?><!-- {} -->\n<testsuites>\n", output_mark);
   for (const JunitSuite& suite : suites) xml += junit_suite_xml(suite);
   return xml + "</testsuites>\n";
 }

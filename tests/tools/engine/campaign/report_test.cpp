@@ -264,7 +264,7 @@ class XmlReader {
  public:
   explicit XmlReader(std::string_view text) : text_(text) {}
   XmlElement read() {
-    expect("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
+    expect("<?xml version=\"1.0\" encoding=\"UTF-8\"?><!-- Written by Orrery -->");
     XmlElement root = element();
     blanks();
     if (!text_.empty()) fail("text after the end");

@@ -34,10 +34,10 @@ struct Folder {
   }
 };
 
-TEST_CASE("a .dot file is the text itself") {
+TEST_CASE("a .dot file is the text itself, with Orrery's mark") {
   const Folder folder;
   render("digraph g {}\n", folder.file("a.dot"));
-  CHECK(tests::text_of(folder.file("a.dot")) == "digraph g {}\n");
+  CHECK(tests::text_of(folder.file("a.dot")) == "digraph g {} // Written by Orrery\n");
   CHECK(folder.files() == 1);
 }
 

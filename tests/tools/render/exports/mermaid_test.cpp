@@ -35,6 +35,7 @@ std::string broken_line(const std::string& text) {
   std::getline(in, line);
   if (line != "sequenceDiagram") return line;
   while (std::getline(in, line)) {
+    if (line == "  %% Written by Orrery") continue;
     std::smatch match;
     const bool title = line.rfind("  title ", 0) == 0 || line.rfind("  accTitle: ", 0) == 0;
     if (line == "  rect rgb(237, 231, 246)" || line == "  rect rgb(255, 224, 224)") {

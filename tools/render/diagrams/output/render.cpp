@@ -1,6 +1,7 @@
 // Runs Graphviz and pdfunite, and writes their output to files.
 #include "tools/render/diagrams/output/render.hpp"
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/subprocess.hpp"
 #include "tools/base/output/output_file.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/render/diagrams/output/combine.hpp"
 #include "tools/render/diagrams/output/embedded_graphviz.hpp"
 
@@ -25,9 +27,26 @@ namespace fs = std::filesystem;
 // In points, at two pixels each. Many image viewers cannot show more than 16,384 pixels.
 constexpr double kStackedBitmapHeightMax = 8192;
 
+/// Adds Orrery's mark as a comment, so that the file can be replaced later.
+std::string marked_diagram(std::string bytes) {
+  using namespace std::string_view_literals;
+  constexpr std::size_t png_header_size = 33;  // the signature and the IHDR chunk
+  // The length, type, keyword, text and CRC-32 of a chunk.
+  constexpr std::string_view png_comment = "\0\0\0\x19tEXtComment\0Written by Orrery\x8f\x51\x44\x17"sv;
+  static_assert(png_comment.contains(tools::output_mark));
+  const auto insert = [&](std::size_t at, std::string_view mark) {
+    return std::move(bytes.insert(std::min(at, bytes.size()), mark));
+  };
+  if (bytes.starts_with("\x89PNG")) return insert(png_header_size, png_comment);
+  // Anywhere earlier in a PDF, a comment would shift the offsets in the cross-reference table.
+  if (bytes.starts_with("%PDF-")) return insert(bytes.rfind("startxref"), fmt::format("%{}\n", tools::output_mark));
+  if (bytes.starts_with("<?xml")) return insert(bytes.find('\n'), fmt::format("<!-- {} -->", tools::output_mark));
+  return insert(bytes.find('\n'), fmt::format(" // {}", tools::output_mark));
+}
+
 void write_text(const std::string& path, const std::string& text) {
   try {
-    tools::write_output(path, tools::OutputKind::diagram, text);
+    tools::write_output(path, tools::OutputKind::diagram, marked_diagram(text));
   } catch (const tools::BadInput& error) {
     throw RenderError(error.what());
   }

@@ -11,6 +11,7 @@
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/base/output/output_mark.hpp"
 #include "tools/report/results/junit.hpp"
 #include "tools/report/verdict/junit_xml.hpp"
 
@@ -102,6 +103,7 @@ Json gradescope_of(const Grade& grade) {
                      {"output", story_of(grade, stage)},
                      {"output_format", "text"}});
   return {{"score", grade.points()},
+          {"extra_data", Json::object({{"comment", tools::output_mark}})},
           {"output", fmt::format("{}, tests {}", grade.lab, grade.tests)},
           {"output_format", "text"},
           {"tests", std::move(tests)}};
