@@ -133,14 +133,16 @@ std::vector<NewFile> project_files(const std::string& system, const std::string&
        {"crash.json", "scenarios/crash.json"},
        {"chaos.json", "scenarios/chaos.json"}}};
   for (const auto& [from, to] : others) add(std::string(to), std::string(template_text(from)));
-  files.push_back(
-      {"ci.sh", filled_template("ci.sh.in", {{"PROGRAM", "build/" + system},
-                                             {"SCENARIO", "scenarios/chaos.json"},
-                                             {"REGRESSIONS", "regressions"},
-                                             {"SEEDS", "10000"},
-                                             {"TESTS",
-                                              "\nwithin 10 meson test -C build --print-errorlogs\ncp "
-                                              "build/meson-logs/testlog.junit.xml \"$out/tests.xml\"\n"}})});
+  files.push_back({"ci.sh", filled_template("ci.sh.in", {{"PROGRAM", "build/" + system},
+                                                         {"SCENARIO", "scenarios/chaos.json"},
+                                                         {"REGRESSIONS", "regressions"},
+                                                         {"SEEDS", "10000"},
+                                                         {"TESTS",
+                                                          R"(
+require_own "$out/tests.xml"
+within 10 meson test -C build --print-errorlogs
+cp build/meson-logs/testlog.junit.xml "$out/tests.xml" && printf '\n%s\n' "$mark" >>"$out/tests.xml"
+)"}})});
   return with_common_files(std::move(files), orrery_git);
 }
 

@@ -269,8 +269,28 @@ class Files(OutputsCase):
 
     def test_a_summary_replaces_the_placeholder_of_a_generated_script(self):
         script = (ROOT / "tools/cli/templates/ci.sh.in").read_text()
-        self.write("summary.md", re.findall(r"printf '(.*)' >", script)[0])
-        self.orrery(f"{CAMPAIGN} --summary summary.md", 0)
+        for placeholder in (re.findall(r"mark='(.*)'", script)[0], "Fuzzing did not finish: see the log of the job."):
+            self.write("summary.md", placeholder)
+            self.orrery(f"{CAMPAIGN} --summary summary.md", 0)
+
+    def test_a_generated_script_replaces_only_its_own_files(self):
+        self.write("bin/meson", "#!/bin/sh\nmkdir -p build/meson-logs\n"
+                                "echo '<testsuites/>' >build/meson-logs/testlog.junit.xml\n").chmod(0o755)
+        environment = {**os.environ, "PATH": f"{self.directory}/bin:{os.environ['PATH']}"}
+        for project, flags in (("system", "--system"), ("test", "")):
+            self.orrery(f"new --project {project}_project {flags}", 0)
+            self.write(f"{project}_project/build/{project}_project", "#!/bin/sh\n").chmod(0o755)
+            out = self.directory / f"{project}_project/orrery-out"
+
+            def run_script():
+                return subprocess.run(["sh", "ci.sh"], cwd=out.parent, env=environment, capture_output=True,
+                                      check=False).returncode
+            self.assertEqual([run_script(), run_script()], [0, 0])
+            self.assertCountEqual(os.listdir(out), ["summary.md", "tests.xml"])
+            for file in list(out.iterdir()):
+                file.write_text("mine")
+                self.assertEqual((run_script(), file.read_text()), (BAD_INPUT, "mine"))
+                file.unlink()
 
     def test_two_outputs_cannot_share_a_path(self):
         self.assert_refused("run s.json --trace x --junit ./x", "named for both a trace and a JUnit report")
