@@ -213,7 +213,8 @@ class Lab(KeptFiles):
         self.assert_full_points("c++")
 
     def test_the_student_gets_the_hint_for_their_bug(self) -> None:
-        (stage,) = self.grade("student", "--stage", "1", status=1)["stages"]
+        self.directory /= "student"
+        (stage,) = self.grade("--stage", "1", status=1)["stages"]
         self.assertEqual((stage["points"], stage["failure"]["claim"]), (0, "lock.one_holder"))
         self.assertIn("What has made the lock free?", stage["failure"]["hint"])
 

@@ -81,9 +81,9 @@ int new_lab(Console& console, const LabOptions& options) {
   write_files(folder, files);
   if (console.verbosity < 0) return as_expected;
   console.out << fmt::format(
-      "{}: start with {}\n\n  {} lab grade {}\n", folder,
-      options.for_lecturers ? "LECTURERS.md; this directory contains the solutions" : "README.md", console.program,
-      shell_word(folder));
+      "{}: start with {}\n\n  cd {} && {} lab grade\n", folder,
+      options.for_lecturers ? "LECTURERS.md; this directory contains the solutions" : "README.md", shell_word(folder),
+      console.program);
   return as_expected;
 }
 
@@ -136,16 +136,18 @@ int grade_labs(Console& console, const LabOptions& options) {
   if (is_class && (form == labs::ReportForm::gradescope || form == labs::ReportForm::classroom))
     throw BadInput(fmt::format("--as {}: expected one submission, found {}; only json and junit accept several",
                                word_of(form), folders.size()));
-  if (options.tests.empty() && (is_class || form == labs::ReportForm::gradescope))
-    throw BadInput(fmt::format(
-        "lab grade: expected --tests with your own copy of the lab, because students can edit the tests in {}",
-        is_class ? "their submissions" : folders.front()));
   if (form == labs::ReportForm::table && !options.output.empty())
     throw BadInput("-o needs --as json, junit, gradescope or classroom");
   check_output(options.output, OutputKind::grade_report);
   static_cast<void>(positive_time("--shrink-time", options.shrink_time));
   const bool has_table = form == labs::ReportForm::table || !options.output.empty();
   labs::Grading grading = grading_of(options, folders);
+  if (!grading.tests &&
+      (is_class || form == labs::ReportForm::gradescope || !std::filesystem::equivalent(folders.front(), ".")))
+    throw BadInput(
+        fmt::format("lab grade: expected --tests with your own copy of the lab, because students can edit the tests in "
+                    "{}; to check your own work, run `{} lab grade` inside your lab",
+                    is_class ? "their submissions" : folders.front(), console.program));
   if (!is_class) grading.explain = std::bind_front(explain_failure, std::cref(console), std::cref(options));
   std::vector<labs::Grade> grades;
   grading.listen = [&](const labs::Grade& grade) {
@@ -192,7 +194,8 @@ Action add_lab(Program& program) {
   Arguments command =
       program.command("lab", "create a programming lab in one of several languages, and grade submissions",
                       "  orrery lab new raft --language go\n"
-                      "  orrery lab grade raft-lab --stage 1");
+                      "  orrery lab grade --stage 1\n"
+                      "  orrery lab grade --tests raft-lab submissions/*");
   command.list("new|grade", options->words,
                "`new` followed by a lab (raft, lock, hashing or detector), or `grade` followed by the submission "
                "directories (default: the current directory)");
@@ -209,8 +212,8 @@ Action add_lab(Program& program) {
   command.option("--seeds SEEDS", options->seeds,
                  "the seeds for each stage: N, A..B or A,B,C (default: those in lab.json)");
   command.option("--tests DIR", options->tests,
-                 "the lab directory whose tests are used; without it, `lab grade` checks one directory of your own "
-                 "against its tests");
+                 "the lab directory whose tests are used; without it, `lab grade` checks your own work in "
+                 "the current directory against its tests");
   command.choice("--as", options->form,
                  {{"table", ReportForm::table},
                   {"json", ReportForm::json},

@@ -85,7 +85,8 @@ TEST_CASE("grader: the grade is independent of jobs and directory, and the diges
   const Json first = grade("lab/mistakes/old-votes", "1");
   CHECK(first.at("stages").at(0).at("failure").at("seed") > 1);
   CHECK(grade("a b's", "5") == first);
-  const Words own{"lab", "grade", course.folder.at("ann"), "--stage", "1", "--no-shrink", "--json"};
+  const Words own{"lab",     "grade", course.folder.at("ann"), "--tests", course.folder.at("ann"), "--unconfined",
+                  "--stage", "1",     "--no-shrink",           "--json"};
   const auto digest_in = [](const Ran& ran) { return Json::parse(ran.out).at("submissions").at(0).at("tests"); };
   CHECK(digest_in(orrery(own)) == first.at("tests"));
   course.folder.write("ann/tests/1-election.json", R"({"extends": "_raft.json", "name": "easy", "check": ["lab"]})");
@@ -242,7 +243,10 @@ TEST_CASE("grader: bad input is reported with the closest match") {
   CHECK(has(refusal({"lab", "new", "rafd"}), "did you mean \"raft\"?"));
   CHECK(has(refusal({"lab", "new", "raft", "--language", "pyton"}), "did you mean \"python\"?"));
   CHECK(has(refusal({"lab", "new", "raft", "-o", ann}), "already exists"));
-  CHECK(has(refusal({"lab", "grade", course.folder.str()}), "lab.json: no such file"));
+  CHECK(has(refusal({"lab", "grade", ann, "--tests", course.folder.str()}), "lab.json: no such file"));
+  CHECK(has(refusal({"lab", "grade", ann}), "expected --tests"));
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(ann);
   CHECK(has(refusal({"lab", "grade", ann + "x"}), "did you mean"));
   CHECK(has(refusal({"lab", "grade", ann, "--stage", "elction"}), "did you mean \"election\"?"));
   CHECK(has(refusal({"lab", "grade", ann, "--seeds", "5.."}), "expected a bounded range"));
@@ -256,6 +260,7 @@ TEST_CASE("grader: bad input is reported with the closest match") {
   for (const char* part :
        {"lab.json:1:", "did you mean \"points\"?", "expected the key \"seeds\"", "letters, digits and dashes"})
     CHECK_MESSAGE(has(errors, part), errors);
+  std::filesystem::current_path(before);
 }
 
 }  // namespace

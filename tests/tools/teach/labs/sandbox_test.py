@@ -6,6 +6,7 @@ Usage: sandbox_test.py ORRERY
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -22,6 +23,7 @@ ORRERY = pathlib.Path(sys.argv.pop(1)).resolve()
 MARK = "made-up-secret"
 HOME = pathlib.Path("/home", "owner")
 WITHOUT_MOUNTS = without_namespaces("mnt")
+INSIDE_ANN = ["env", "-C", "ann"]
 
 
 class Sandbox(unittest.TestCase):
@@ -64,15 +66,15 @@ class Sandbox(unittest.TestCase):
                   "grep -q root /etc/passwd && echo $(ruby) $(cargo) $(go) >&2; false")
         for recipe in ({"build": script, "run": "true"}, {"run": script}):
             self.save("ann/program.json", json.dumps(recipe))
-            self.assertIn("installed installed installed", self.grade("ann", *arguments, status=1, wrapper=wrapper))
+            self.assertIn("installed installed installed", self.grade(*arguments, status=1, wrapper=wrapper))
         self.assertTrue((self.root / "home/owner/notes").exists())
 
     def test_of_the_home_directory_only_toolchains_are_visible(self):
-        self.check_view("--tests", "lab")
+        self.check_view("ann", "--tests", "lab")
 
     def test_landlock_hides_the_same(self):
         needs.that(syscall(SYS_LANDLOCK_CREATE_RULESET, 0, 0, 1) >= 3, "Landlock, as of Linux 6.2")
-        self.check_view(wrapper=WITHOUT_MOUNTS)
+        self.check_view(wrapper=[*WITHOUT_MOUNTS, *INSIDE_ANN])
 
     @slow
     def test_a_solution_passes_under_landlock(self):
@@ -96,13 +98,23 @@ class Sandbox(unittest.TestCase):
 
     def test_grading_without_a_sandbox_needs_consent(self):
         self.save("ann/program.json", json.dumps({"build": "echo built; false", "run": "true"}))
-        for wrapper, arguments in (([*WITHOUT_LANDLOCK, *WITHOUT_MOUNTS], []), (WITHOUT_MOUNTS, ["--tests", "lab"])):
-            self.assertIn("--unconfined", self.grade("ann", *arguments, status=2, wrapper=wrapper))
-            self.assertIn("built", self.grade("ann", *arguments, "--unconfined", status=1, wrapper=wrapper))
+        for wrapper, arguments in (([*WITHOUT_LANDLOCK, *WITHOUT_MOUNTS, *INSIDE_ANN], []),
+                                   (WITHOUT_MOUNTS, ["ann", "--tests", "lab"])):
+            self.assertIn("--unconfined", self.grade(*arguments, status=2, wrapper=wrapper))
+            self.assertIn("built", self.grade(*arguments, "--unconfined", status=1, wrapper=wrapper))
 
     def test_students_are_not_graded_with_their_own_tests(self):
-        for arguments in (["ann", "lab/solutions/python"], ["ann", "--as", "gradescope"]):
+        for arguments in (["ann"], ["ann", "lab/solutions/python"], ["ann", "--as", "gradescope"]):
             self.assertIn("expected --tests", self.grade(*arguments, status=2))
+        self.assertIn("expected --tests", self.grade("--as", "gradescope", status=2, wrapper=INSIDE_ANN))
+
+    def test_a_file_that_keeps_a_run_from_being_saved_is_named(self):
+        for name, warning in (("run.log", "is not a result of this run"), ("run.json", "already exists")):
+            file = self.root / "ann/results/exclusion" / name
+            self.save(file, "mine")
+            self.assertRegex(self.grade(status=1, wrapper=INSIDE_ANN), f"warning: .*/{name}:? {warning}")
+            self.assertEqual(file.read_text(), "mine")
+            shutil.rmtree(file.parent)
 
 
 if __name__ == "__main__":

@@ -39,6 +39,7 @@ constexpr const char* results = "results";
 /// Tags for the messages that the grading process sends.
 constexpr char trouble_piece = 't';
 constexpr char stage_piece = 's';
+constexpr char warning_piece = 'w';
 
 struct Task {
   Stage stage;
@@ -178,21 +179,30 @@ void clear_earlier_explanation(const fs::path& folder) try {
 } catch (const BadInput&) {  // a read-only directory
 }
 
-/// A submission in a read-only directory still gets its grade.
-std::vector<std::string> explanation_of(const Task& task, const Failure& failure, const Grading& grading) {
+/// A submission still gets its grade if these files cannot be written.
+std::vector<std::string> explanation_of(const Task& task, const Failure& failure, const Grading& grading,
+                                        const std::function<void(std::string_view)>& warn) {
   const fs::path folder = fs::path(results) / task.stage.name;
   std::error_code failed;
   const tools::OutputDirectory recorded(folder);
   try {
     tools::create_output_directory(folder);
     tools::write_output(folder / "run.json", tools::OutputKind::unmarked, scenario_of_run(task.tests, failure.seed));
-  } catch (const BadInput&) {
+  } catch (const BadInput& error) {
+    warn(fmt::format("the failing run was not saved: {}", error.what()));
     return {};
   }
   grading.explain(folder, failure);
   std::vector<std::string> files;
-  for (const char* name : explanation_files)
-    if (recorded.lists(folder / name) && fs::exists(folder / name, failed)) files.push_back((folder / name).string());
+  for (const char* name : explanation_files) {
+    const fs::path file = folder / name;
+    if (!fs::exists(file, failed)) continue;
+    if (recorded.lists(file))
+      files.push_back(file.string());
+    else
+      warn(fmt::format("{} is not a result of this run and was not changed; move it away to get all results",
+                       file.string()));
+  }
   return files;
 }
 
@@ -219,7 +229,8 @@ void work_on(const programs::Confinement& sandbox, const Recipe& recipe, const s
   }
   const auto failed = std::ranges::find(stages, false, &StageGrade::passed);
   if (failed == stages.end() || !failed->failure || !grading.explain) return;
-  failed->files = explanation_of(tasks[static_cast<std::size_t>(failed - stages.begin())], *failed->failure, grading);
+  failed->files = explanation_of(tasks[static_cast<std::size_t>(failed - stages.begin())], *failed->failure, grading,
+                                 [&](std::string_view text) { put(warning_piece, text); });
   put(stage_piece, text_of(*failed));
 }
 
@@ -246,6 +257,7 @@ std::optional<Grade> grade(const std::string& submission, const Grading& grading
   grading.listen(grade);
   const auto take = [&](char piece, std::string_view text) {
     if (piece == trouble_piece) grade.trouble = text;
+    if (piece == warning_piece) console.err << fmt::format("warning: {}\n", tools::visible(text));
     if (piece != stage_piece) return;
     StageGrade stage = stage_from(text);
     const auto known = std::ranges::find(grade.stages, stage.number, &StageGrade::number);
