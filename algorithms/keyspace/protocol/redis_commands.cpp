@@ -340,9 +340,16 @@ constexpr std::array command_specs{
     CommandSpec{"unlock", 3, 3, unlock},
 };
 
+/// The server answers these itself, and Redis refuses them in scripts.
+constexpr auto connection_only_commands =
+    std::to_array<std::string_view>({"auth", "discard", "exec", "hello", "multi", "quit", "reset", "unwatch", "watch"});
+constexpr const char* not_allowed_in_scripts = "ERR This Redis command is not allowed from script";
+
 const CommandSpec& spec_for(const Words& words, Caller caller) {
   const auto* const spec = std::ranges::find(command_specs, words.front(), &CommandSpec::name);
   const bool from_script = caller == Caller::script;
+  if (from_script && std::ranges::count(connection_only_commands, words.front()) > 0)
+    throw Refusal(not_allowed_in_scripts);
   if (spec == command_specs.end())
     throw UnknownCommand(from_script ? "ERR Unknown Redis command called from script"
                                      : fmt::format("ERR unknown command '{}'", words[0].substr(0, shown_name_max)));
@@ -350,7 +357,7 @@ const CommandSpec& spec_for(const Words& words, Caller caller) {
     if (from_script) throw Refusal("ERR Wrong number of args calling Redis command from script");
     refuse_count(words);
   }
-  if (from_script && !spec->in_scripts) throw Refusal("ERR This Redis command is not allowed from script");
+  if (from_script && !spec->in_scripts) throw Refusal(not_allowed_in_scripts);
   return *spec;
 }
 

@@ -218,8 +218,16 @@ int redis_call(lua_State* state) {
   return 1;
 }
 
+/// Unless the call has exactly one string, pushes the error that Redis returns for it.
+bool check_reply_argument(lua_State* state) {
+  if (lua_gettop(state) == 1 && lua_type(state, 1) == LUA_TSTRING) return true;
+  push_field_table(state, "err", "ERR wrong number or type of arguments");
+  return false;
+}
+
 /// A message of one word gets the generic error code.
 int redis_error_reply(lua_State* state) {
+  if (!check_reply_argument(state)) return 1;
   std::string_view message = string_argument(state, 1);
   message.remove_prefix(message.starts_with('-') ? 1 : 0);
   push_field_table(state, "err", fmt::format("{}{}", message.contains(' ') ? "" : "ERR ", message));
@@ -227,11 +235,15 @@ int redis_error_reply(lua_State* state) {
 }
 
 int redis_status_reply(lua_State* state) {
-  push_field_table(state, "ok", string_argument(state, 1));
+  if (check_reply_argument(state)) push_field_table(state, "ok", string_argument(state, 1));
   return 1;
 }
 
 int redis_sha1hex(lua_State* state) {
+  if (lua_gettop(state) == 0) {
+    push_field_table(state, "err", "ERR wrong number of arguments");
+    raise_top(state);
+  }
   const std::string_view text = string_argument(state, 1);
   Sandbox::of(state).charge(30 + steps_for_bytes(text.size()));
   push_string(state, script_digest(text));
