@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/kv/client.hpp"
+#include "algorithms/transactions/protocol/client.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
@@ -33,6 +35,13 @@ NodeId host_of(NodeId node) {
 SystemSetup never_forked(SystemSetup setup) {
   setup.may_fork = false;
   return setup;
+}
+
+/// Between operations, these clients hold nothing for their caller. Each restart would begin another Raft session,
+/// which the servers keep for ever unless `sessions_max` is set.
+bool holds_only_a_session(const Process& client) {
+  return client.core() == nullptr &&
+         (client.as<kv::Client>() != nullptr || client.as<transactions::Client>() != nullptr);
 }
 
 }  // namespace
@@ -210,6 +219,7 @@ void Host::ask(std::uint32_t client, Operation operation, Done done) {
 void Host::restart_client(std::uint32_t client) {
   ENSURE(is_idle(client));
   Hosted& hosted = hosted_.at(client + 1);
+  if (holds_only_a_session(hosted.process())) return;
   hosted.replace(parts_.client(hosted.id()));
   take(hosted, {.kind = EventKind::start});
 }

@@ -81,7 +81,8 @@ class Host final : private Hosted::Surroundings, private Peers::Owner {
   using Done = std::function<void(Outcome outcome, const Message& result)>;
   /// `done` must not invoke another operation. REQUIRES: is_idle(client); called from Front::turn().
   void ask(std::uint32_t client, Operation operation, Done done);
-  /// Crashes the client and starts it again, so that it forgets all that it knew and held. REQUIRES: as for ask().
+  /// Crashes the client and starts it again, so that it forgets all that it held for its caller. Does nothing if a
+  /// client of its type holds nothing. REQUIRES: as for ask().
   void restart_client(std::uint32_t client);
 
   [[nodiscard]] const Settings& settings() const { return settings_; }

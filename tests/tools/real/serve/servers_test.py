@@ -436,6 +436,18 @@ def check_a_connection_inherits_no_lock() -> None:
             until(lambda: not isinstance(bob("acquire door"), Error))  # nobody renews it for Ann
 
 
+def check_connections_add_no_raft_sessions() -> None:
+    with cluster("n1", "--system", "raft", "--set", "sessions_max=40", "--set", f"client_timeout={PATIENCE}s") as raft:
+        raft.start("n1")
+        ann = raft.client("n1")
+        until(lambda: ann("put a 1") == "OK")
+        for _ in range(50):
+            bob = raft.client("n1")
+            assert bob("put b 1") == "OK"
+            assert bob("QUIT") == "OK" and bob.replies.read() == b""
+        assert ann("put a 2") == "OK"  # 40 newer sessions would have ended hers
+
+
 def check_only_the_owner_reads_a_record() -> None:
     with cluster("n1") as store:
         record = store.folder / "events"
