@@ -252,12 +252,35 @@ TEST_CASE("every change of a file is refused before it acts" * tier::slow()) {
   CHECK((state() == before));
 }
 
-TEST_CASE("a node that is blocked is reported with its stack" * tier::nightly()) {
+TEST_CASE("a deadlock on a mutex is reported at once, with its stack" * tier::slow()) {
   const Report report = run_calling([] {
     std::mutex mutex;
     mutex.lock();
     mutex.lock();  // NOLINT(clang-analyzer-unix.BlockInCriticalSection): it is what is tested
   });
+  CHECK(text_of(report) == Contains("deadlocks: it waits for a lock"));
+  CHECK(text_of(report) == Contains("stack:"));
+}
+
+TEST_CASE("a recursive mutex and a free lock are no deadlock") {
+  const Report report = run_calling([] {
+    std::recursive_mutex recursive;
+    std::shared_mutex shared;
+    const std::scoped_lock outer(recursive);
+    const std::scoped_lock inner(recursive);
+    const std::scoped_lock writer(shared);
+  });
+  CHECK_MESSAGE(report.passed, report.text);
+}
+
+TEST_CASE("a node that is blocked is reported with its stack" * tier::nightly()) {
+  const Report report = run_calling(
+      [] {
+        std::mutex mutex;
+        std::thread([&] { mutex.lock(); }).join();
+        mutex.lock();
+      },
+      "unsimulated.thread");
   CHECK(text_of(report) == Contains("took longer than 3 s"));
   CHECK(text_of(report) == Contains("stack:"));
 }

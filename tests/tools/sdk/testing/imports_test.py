@@ -39,7 +39,7 @@ NOT_REPLACED = {
         pthread_(cond|mutex|rwlock)(attr)?_(init|destroy|signal|broadcast|settype|unlock|try\w+)
         epoll_(create1?|ctl) sem_trywait""",
     "waits for a thread or a process, which a node cannot start": "pthread_join (__)?wait(3|4|id|pid)?",
-    "locks without a timeout, as memory allocators do": "pthread_mutex_lock pthread_rwlock_(rd|wr)lock",
+    "returns an error if its own thread holds the lock for writing": "pthread_rwlock_rdlock",
     "is obsolete, or an alias that no header uses": r"""
         ftime (__(xpg_)?)?sigpause __(nanosleep|poll|select|sigsuspend|sigtimedwait) __[fl]?xmknod(at)?""",
 }
