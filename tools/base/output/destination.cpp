@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <map>
+#include <set>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -21,6 +22,12 @@ namespace {
 std::map<std::filesystem::path, OutputKind>& checked_destinations() {
   static std::map<std::filesystem::path, OutputKind> kinds;
   return kinds;
+}
+
+/// The missing directories that this command will create.
+std::set<std::filesystem::path>& planned_directories() {
+  static std::set<std::filesystem::path> directories;
+  return directories;
 }
 
 /// Unlike canonical(), this also follows a link to a file that does not exist yet.
@@ -67,6 +74,7 @@ void Destination::check_replaceable(OutputKind kind) const {
 void begin_command_outputs() {
   forget_command_inputs();
   checked_destinations().clear();
+  planned_directories().clear();
 }
 
 void check_output(const std::filesystem::path& path, OutputKind kind) {
@@ -77,8 +85,11 @@ void check_output(const std::filesystem::path& path, OutputKind kind) {
     throw BadInput(fmt::format("{}: is an input of this command and was not changed; expected another path for {}",
                                path.string(), noun_of(kind)));
   destination.check_replaceable(kind);
-  const TemporaryOutput probe(destination.path, S_IRUSR | S_IWUSR);
-  const auto [checked, is_new] = checked_destinations().emplace(weakly_canonical(absolute(destination.path)), kind);
+  const std::filesystem::path full = weakly_canonical(absolute(destination.path));
+  if (planned_directories().contains(full)) refuse_unwritable(path, EISDIR);
+  if (!planned_directories().contains(full.parent_path()))
+    const TemporaryOutput probe(destination.path, S_IRUSR | S_IWUSR);
+  const auto [checked, is_new] = checked_destinations().emplace(full, kind);
   if (checked->second != kind)
     throw BadInput(fmt::format("{}: is named for both {} and {}; expected a path for each", path.string(),
                                noun_of(checked->second), noun_of(kind)));
@@ -88,11 +99,14 @@ void check_output(const std::filesystem::path& path, OutputKind kind) {
 void check_output_directory(const std::filesystem::path& directory, const std::vector<NamedOutput>& files) {
   std::error_code failed;
   std::filesystem::path existing = absolute(directory);
-  while (existing.has_relative_path() && !exists(symlink_status(existing, failed))) existing = existing.parent_path();
+  for (; existing.has_relative_path() && !exists(symlink_status(existing, failed)); existing = existing.parent_path())
+    planned_directories().insert(weakly_canonical(existing, failed));
   if (!is_directory(existing, failed)) refuse_unwritable(directory, ENOTDIR);
   if (access(existing.c_str(), W_OK | X_OK) != 0) refuse_unwritable(directory, errno);
   for (const auto& [name, kind] : files)
-    if (const std::filesystem::path file = directory / name; exists(file.parent_path(), failed))
+    if (const std::filesystem::path file = directory / name;
+        exists(file.parent_path(), failed) ||
+        planned_directories().contains(weakly_canonical(absolute(file), failed).parent_path()))
       check_output(file, kind);
 }
 

@@ -117,13 +117,14 @@ FuzzRequest request_from(const FuzzOptions& given, FuzzOptions& options, Console
   note_unvaried_scenarios(request, console);
   if (options.explore) look_from_rare_moments(*options.explore, request.scenarios, request.limits);
   if (options.branch) branch_from_seeds(*options.branch, request.scenarios, request.limits);
+  if (request.directory) request.directory->check();  // first, because the other files may be inside it
+  check_csv_path(given.csv);
   check_summary(given, options, console);
   return request;
 }
 
 int fuzz_command(Console& console, const FuzzOptions& given) {
   FuzzOptions options = given;
-  check_csv_path(given.csv);
   FuzzRequest request = request_from(given, options, console);
   CampaignConsole listener(console, options.out, options.summary);
   const campaign::Report report = fuzz(std::move(request), listener);

@@ -277,7 +277,7 @@ class Files(OutputsCase):
         self.write("bin/meson", "#!/bin/sh\nmkdir -p build/meson-logs\n"
                                 "echo '<testsuites/>' >build/meson-logs/testlog.junit.xml\n").chmod(0o755)
         environment = {**os.environ, "PATH": f"{self.directory}/bin:{os.environ['PATH']}"}
-        for project, flags in (("system", "--system"), ("test", "")):
+        for project, flags in (("system", ""), ("test", "--one-file")):
             self.orrery(f"new --project {project}_project {flags}", 0)
             self.write(f"{project}_project/build/{project}_project", "#!/bin/sh\n").chmod(0o755)
             out = self.directory / f"{project}_project/orrery-out"
@@ -291,6 +291,13 @@ class Files(OutputsCase):
                 file.write_text("mine")
                 self.assertEqual((run_script(), file.read_text()), (BAD_INPUT, "mine"))
                 file.unlink()
+
+    def test_a_summary_can_be_in_the_new_directory_of_its_campaign(self):
+        self.assert_refused(f"{CAMPAIGN} --out new --summary new/other/s.md", "cannot be written: No such file")
+        self.assert_refused(f"{CAMPAIGN} --out new --summary new/junit.xml", "named for both")
+        self.assert_refused(f"{CAMPAIGN} --out new --summary new", "Is a directory")
+        self.orrery(f"{CAMPAIGN} --out new/out/ --summary new/out/s.md --csv new/r.csv", 0)
+        self.assertTrue(self.files()["new/out/s.md"] and self.files()["new/r.csv"])
 
     def test_two_outputs_cannot_share_a_path(self):
         self.assert_refused("run s.json --trace x --junit ./x", "named for both a trace and a JUnit report")
