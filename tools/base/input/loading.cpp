@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
+#include <sstream>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -209,7 +210,7 @@ void require_system(const Console& console, std::string_view name) {
     if (system->name == name) require_built(missing_components(*system));
 }
 
-std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console) {
+std::vector<Target> targets_of(const std::vector<std::string>& arguments, const Console& console, std::ostream& notes) {
   if (arguments.empty() && !console.default_target.empty()) return {{console.default_target, {}}};
   std::vector<PassedOver> passed_over;
   std::vector<std::string> native_systems;
@@ -221,10 +222,9 @@ std::vector<Target> targets_of(const std::vector<std::string>& arguments, Consol
       throw BadInput(
           fmt::format("{}: a pack replaces this machine's files, so it must be the only target", target.file));
   for (const PassedOver& each : passed_over) {
-    if (console.verbosity > 0 && each.why.empty())
-      console.err << fmt::format("{}: skipped: not a scenario\n", each.file);
+    if (console.verbosity > 0 && each.why.empty()) notes << fmt::format("{}: skipped: not a scenario\n", each.file);
     if (console.verbosity >= 0 && !each.why.empty())
-      console.err << fmt::format("note: {}: skipped: {}\n", each.file, each.why);
+      notes << fmt::format("note: {}: skipped: {}\n", each.file, each.why);
   }
   return targets;
 }
@@ -275,7 +275,8 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
   std::vector<scenario::Scenario> all;
   std::vector<std::string> errors;
   ComponentNames missing;  // of all targets, so that they are built in parallel
-  for (const Target& target : targets_of(selection.targets, console)) {
+  std::ostringstream notes;
+  for (const Target& target : targets_of(selection.targets, console, notes)) {
     try {
       std::vector<scenario::Scenario> found = load_target(target, selection.overrides, console);
       prepare_programs(target, found, selection.keyword, console);
@@ -288,6 +289,7 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
     }
   }
   require_built(std::move(missing));
+  console.err << notes.str();
   if (!errors.empty()) throw BadInput(fmt::format("invalid scenario\n{}", fmt::join(errors, "\n")));
   // `[point]` selects that point of a sweep, also where the name of a file or variant contains the same text.
   const auto is_point = [&](const scenario::Scenario& each) {

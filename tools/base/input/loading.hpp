@@ -59,8 +59,10 @@ void require_system(const Console& console, std::string_view name);
 /// The text of a file that a scenario extends, or why there is none.
 [[nodiscard]] scenario::FileText extended_file(const std::string& path);
 
-/// find_targets(), with a note on what was passed over for those who want to hear everything.
-[[nodiscard]] std::vector<Target> targets_of(const std::vector<std::string>& arguments, Console& console);
+/// find_targets(), which also writes a line to `notes` for each skipped file, depending on the verbosity. Print those
+/// after loading, because that may start the command again (not_built.hpp).
+[[nodiscard]] std::vector<Target> targets_of(const std::vector<std::string>& arguments, const Console& console,
+                                             std::ostream& notes);
 
 /// The scenarios of one file: one for each variant and sweep point, or just those of the target's variant. With an
 /// override of the seed their plans are of that seed alone. Throws BadInput or scenario::BadScenario.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 #include <ostream>
+#include <sstream>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,6 +10,7 @@
 #include "sim/language/words.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/not_built.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/cli/commands/command.hpp"
@@ -78,14 +80,20 @@ std::vector<Term> scenario_terms(const ListOptions& options, Console& console) {
       options.targets.empty() ? std::vector<std::string>{"scenarios"} : options.targets;
   std::vector<Term> terms;
   std::vector<std::string> unusable;
-  for (const Target& target : targets_of(where, console)) {
+  ComponentNames missing;  // of all targets, so that the command starts again only once
+  std::ostringstream notes;
+  for (const Target& target : targets_of(where, console, notes)) {
     try {
       for (const scenario::Scenario& each : load_target(target, {}, console))
         terms.push_back({"scenario", label_of(each.plan), each.system->name, each.plan.name, {}});
     } catch (const scenario::BadScenario& bad) {
       unusable.emplace_back(bad.what());
+    } catch (const NotBuilt& needed) {
+      missing.insert(needed.components().begin(), needed.components().end());
     }
   }
+  require_built(std::move(missing));
+  console.err << notes.str();
   if (terms.empty()) throw BadInput(fmt::format("found no valid scenario\n{}", fmt::join(unusable, "\n")));
   for (const std::string& text : unusable) console.err << text << '\n';
   return terms;

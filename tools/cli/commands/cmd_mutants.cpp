@@ -174,8 +174,9 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
   if (chosen.empty() && others.empty())
     throw BadInput("no system has both mutants and a scenarios/TOPIC/chaos.json here; name a TARGET");
   std::vector<Hunt> hunts;
-  for (const System* system : chosen) hunts.push_back({targets_of(chaos.at(system->name), console), system});
-  if (!others.empty()) hunts.push_back({targets_of(others, console), nullptr});
+  for (const System* system : chosen)
+    hunts.push_back({targets_of(chaos.at(system->name), console, console.err), system});
+  if (!others.empty()) hunts.push_back({targets_of(others, console, console.err), nullptr});
   return hunts;
 }
 

@@ -1,6 +1,7 @@
 // orrery validate: are these scenarios that could be run? Every file is looked at, every error reported.
 #include <memory>
 #include <ostream>
+#include <sstream>
 
 #include <fmt/format.h>
 
@@ -111,11 +112,13 @@ int validate_command(Console& console, const ValidateOptions& options) {
   std::vector<Checked> all;
   bool good = true;
   bool found = false;
-  for (const Target& target : targets_of(options.targets, console)) {
+  std::ostringstream notes;
+  for (const Target& target : targets_of(options.targets, console, notes)) {
     all.push_back(check(target, overrides, options.sheets, console));
     found = found || !all.back().findings.empty();
     good = good && all.back().errors.empty();
   }
+  console.err << notes.str();
   if (!options.json)  // only now: a later file may need a component, and then the command starts again
     for (const Checked& checked : all) write_checked(console, checked, options.resolve || console.verbosity < 0);
   if (options.json) {

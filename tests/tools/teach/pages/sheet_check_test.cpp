@@ -206,7 +206,7 @@ std::size_t check_exercises(bool are_long) {
   const CourseBook book = courses_of({"scenarios"});
   std::size_t exercises = 0;
   for (const char* folder : {"cluster", "echo", "hashing", "locking", "papers", "raft", "transactions"})
-    for (const Target& target : targets_of({std::string("scenarios/") + folder}, console)) {
+    for (const Target& target : targets_of({std::string("scenarios/") + folder}, console, console.err)) {
       if ((events[target.file] > 100'000) != are_long) continue;
       const std::vector<scenario::Scenario> scenarios = load_target(target, {}, console);
       if (scenarios.front().plan.questions.empty()) continue;
