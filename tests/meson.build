@@ -101,6 +101,7 @@ test('one-file programs', python, args: [files('tools/sdk/testing/programs_test.
 test('files of 1209208', python, args: [files('tools/cli/kept_files_test.py'), orrery], suite: with_components, timeout: test_time)
 test('files of 28a3d85', python, args: [files('tools/cli/kept_28a3d85_test.py'), orrery], suite: with_components, timeout: test_time)
 test('files of 0640210', python, args: [files('tools/cli/kept_0640210_test.py'), orrery], suite: with_components, timeout: test_time)
+test('files of 6dbf2c02', python, args: [files('tools/cli/kept_6dbf2c02_test.py'), orrery], suite: with_components, timeout: test_time)
 kept_library_test = executable('kept_library_303a1e0', 'data/formats/303a1e0/library_test.cpp', link_with: one_file_main,
   cpp_args: '-std=c++20', kwargs: as_users_build)
 test('files of 303a1e0', python, args: [files('tools/cli/kept_303a1e0_test.py'), orrery, kept_library_test], suite: with_components,
