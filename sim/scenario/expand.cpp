@@ -243,7 +243,7 @@ class Expander {
     }
     std::vector<const JsonMember*> axes;  // by their paths: keys have no order
     for (const JsonMember& each : sweep.members) axes.push_back(&each);
-    sort_stably(axes, [](const JsonMember* a, const JsonMember* b) { return a->key < b->key; });
+    sort_stably(axes, [](const JsonMember* a, const JsonMember* b) { return old_path(a->key) < old_path(b->key); });
     for (const JsonMember* each : axes) {
       const JsonMember& axis = *each;
       if (!axis.value.is(Kind::array) || axis.value.items.empty()) {

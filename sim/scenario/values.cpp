@@ -161,7 +161,7 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      ""},
     {Value::rare_paths, "buggify", "buggify points to enable", "\"seed\" | \"off\" | [NAME, ...]", "off", ""},
     {Value::check, "check", "properties to check",
-     "[CLAIM | !CLAIM | {claim, within} | {id, always | never | eventually | sometimes: CONDITION, within}, ...]",
+     "[NAME | !NAME | {property, within} | {id, always | never | eventually | sometimes: CONDITION, within}, ...]",
      "[{\"id\": \"two\", \"never\": \"count(busy) == 2\"}]", ""},
     {Value::expect, "expect",
      "the expected outcome; if this is a list, every entry whose \"if\" matches the scenario applies",

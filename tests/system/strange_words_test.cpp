@@ -22,7 +22,7 @@ struct Allowed {
   std::string_view file;
   std::string_view line;  // what the line contains
 };
-constexpr std::array<Allowed, 11> allowed{{
+constexpr std::array<Allowed, 12> allowed{{
     {"sim/language/condition.cpp", "a condition such as `n1 is leader`, `n1.term == 2` or `fact Committed`"},
     {"sim/scenario/bind_faults.cpp", R"("a random choice such as \"n1.election_timeout#2\"")"},
     {"sim/scenario/selectors.cpp", R"("nodes, such as \"n1\", \"leader\" or [\"n1\", \"n2\"]")"},
@@ -35,6 +35,8 @@ constexpr std::array<Allowed, 11> allowed{{
     {"sim/scenario/time_scale.hpp", R"("duration.election")"},
     {"sim/scenario/vocabulary.cpp", R"({"election", Value::duration,)"},
     {"sim/scenario/vocabulary.cpp", "the election time for which the scenario is written"},
+    // Stored scenarios name these kinds of system.
+    {"sim/scenario/migration/old_keys.cpp", R"(kind == "raft-lock" || kind == "session-lock")"},
 }};
 
 bool is_lower(char c) { return c >= 'a' && c <= 'z'; }

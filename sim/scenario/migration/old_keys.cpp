@@ -47,13 +47,13 @@ Section section_below(Section section, std::string_view key) {
 }
 
 /// Converts a key, which may be a path and may end in `+`, and moves `section` to where it leads.
-std::string converted_path(std::string_view path, Section& section) {
+std::string converted_path(std::string_view path, Section& section, std::string_view Spelling::*into = &Spelling::key) {
   std::string converted;
   while (!path.empty()) {
     const std::size_t end = std::min(path.find('.'), path.size() - (path.ends_with('+') ? 1 : 0));
     std::string_view step = path.substr(0, end);
     for (const Spelling& each : key_spellings)
-      if (each.section == section && each.old == step) step = each.key;
+      if (each.section == section && (each.old == step || each.key == step)) step = each.*into;
     section = section_below(section, step);
     converted.append(step).append(path.substr(end, 1));
     path.remove_prefix(std::min(end + 1, path.size()));
@@ -123,6 +123,21 @@ JsonMember migrated(JsonMember member, ErrorList& errors) {
 std::string migrated_path(std::string_view path) {
   Section section = Section::top;
   return converted_path(path, section);
+}
+
+std::string old_path(std::string_view path) {
+  Section section = Section::top;
+  return converted_path(path, section, &Spelling::old);
+}
+
+std::string migrated_label(std::string_view label) {
+  std::string converted;
+  for (std::size_t end = label.find('='); end != std::string_view::npos; end = label.find('=')) {
+    const std::size_t path = label.find_last_of(" [", end) + 1;
+    converted.append(label.substr(0, path)).append(migrated_path(label.substr(path, end - path))).append("=");
+    label.remove_prefix(end + 1);
+  }
+  return converted.append(label);
 }
 
 void drop_removed_settings(JsonValue& scenario) {

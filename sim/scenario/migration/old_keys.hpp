@@ -20,6 +20,12 @@ namespace orrery::scenario {
 /// The same for a path from the top of a scenario, such as `faults.gc.stays`.
 [[nodiscard]] std::string migrated_path(std::string_view path);
 
+/// The same for the paths in a label, such as `a.json [calm=1s, duration=5s]`.
+[[nodiscard]] std::string migrated_label(std::string_view label);
+
+/// The reverse of migrated_path(). A sweep orders its axes by it, so that stored campaigns keep their order.
+[[nodiscard]] std::string old_path(std::string_view path);
+
 /// Removes the settings that no longer exist. REQUIRES: the scenario is merged, because they depend on its system.
 void drop_removed_settings(JsonValue& scenario);
 

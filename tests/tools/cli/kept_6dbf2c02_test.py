@@ -41,6 +41,16 @@ class Kept6dbf2c02(Kept0640210):
     def test_resuming_the_finished_journal_gives_the_report(self) -> None:
         self.assert_same_campaign("fuzz", "--resume", ".")
 
+    def test_a_new_campaign_keeps_the_unfinished_one(self) -> None:
+        (self.directory / "report.json").unlink()
+        self.orrery("fuzz", "scenario.json#wrong", "--seeds", "1..6", "--jobs", "1", "--no-shrink", "--out", ".",
+                    statuses=(1,))
+        self.assertIn("6dbf2c02", self.read(".earlier/1/journal.jsonl"))
+
+    def test_the_axes_of_a_sweep_keep_their_order(self) -> None:
+        result = self.run_scenario("scenario.json#right", "--sweep", "network.loss=0", "--sweep", "calm=1s")
+        self.assertEqual(list(result["settings"]), ["recovery", "network.loss"])
+
     def test_the_failure_replays(self) -> None:
         self.assert_replayed(self.run_scenario(RAFT_FAILURE), "raft.serial_applied_once")
 

@@ -76,7 +76,8 @@ class IndependentChoices(ScenarioRuns):
         self.call("lab", "new", "lock", "-o", "student", status=0)
         self.write_node("student/node.py")
         (self.directory / "student/program.json").write_text(json.dumps({"run": "/usr/bin/python3 -S node.py"}))
-        grade = self.call("lab", "grade", "student", "--stage", "1", "--seeds", "1", "--no-shrink", status=1)
+        grade = self.call("lab", "grade", "student", "--tests", "student", "--stage", "1", "--seeds", "1",
+                          "--no-shrink", status=1)
         self.assertIn("drew 32 series", grade)
 
     def test_a_saved_failure_of_any_format_gets_the_same_bytes(self) -> None:

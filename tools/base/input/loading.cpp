@@ -231,7 +231,8 @@ std::vector<Target> targets_of(const std::vector<std::string>& arguments, const 
 std::vector<scenario::Scenario> load_target(const Target& target, const Overrides& overrides, Console& console) {
   const std::string text = text_of(target.file, console);
   if (const std::string traced = traced_target(text); !traced.empty())
-    throw BadInput(fmt::format("{}: this is a trace, but this command needs its scenario: {}", target.file, traced));
+    throw BadInput(fmt::format("{}: this is a trace, but this command needs its scenario: {}{}", target.file, traced,
+                               target.file == "-" ? "; to draw a trace from a pipe, name /dev/stdin" : ""));
   scenario::LoadOptions options = load_options(target, overrides);
   options.reviews_settings = true;
   options.before_binding = [&](const System& system) {

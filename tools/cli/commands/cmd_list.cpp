@@ -127,8 +127,8 @@ int list_command(Console& console, const ListOptions& options) {
   } else if (options.kind.empty()) {
     for (const std::string_view kind : term_kinds()) {
       const auto count = std::ranges::count_if(terms, [&](const Term& term) { return term.kind == kind; });
-      if (count > 0)
-        console.out << fmt::format("{:>5} {}{}\n", count, plural(kind), kind == "claim" ? " (properties)" : "");
+      const char* const meaning = kind == "claim" ? " (properties)" : kind == "rare_path" ? " (buggify points)" : "";
+      if (count > 0) console.out << fmt::format("{:>5} {}{}\n", count, plural(kind), meaning);
     }
   } else {
     write_terms(console, terms);

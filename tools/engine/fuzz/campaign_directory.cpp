@@ -127,7 +127,7 @@ void CampaignDirectory::make_room(const campaign::JournalHead& head, FuzzListene
     return campaign::remove_reports(path(), earlier);
   }
   aside_ = campaign::set_aside(path(), earlier);
-  aside_is_resumable_ = can_go_on;
+  aside_is_unfinished_ = unfinished;
   if (unfinished)
     listener.on_warning(fmt::format("{}, so a new campaign starts; the old one was moved to {}, for --resume", held,
                                     shell_word(aside_.directory.string())));
@@ -153,7 +153,7 @@ void CampaignDirectory::write_report(const campaign::Report& report) const {
 
 void CampaignDirectory::finish(const campaign::Report& report, FuzzListener& listener) const {
   write_report(report);
-  if (aside_.directory.empty() || aside_is_resumable_ || found_before_.empty()) return;
+  if (aside_.directory.empty() || aside_is_unfinished_ || found_before_.empty()) return;
   std::set<std::string> missing = found_before_;
   for (const auto& [id, group] : report.groups)
     for (const auto& [trail, of] : group.trails) missing.erase(trail);

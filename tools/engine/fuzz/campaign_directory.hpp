@@ -56,7 +56,7 @@ class CampaignDirectory {
   std::optional<campaign::Report> before_;
   campaign::MovedCampaign aside_;       // another campaign's findings, if they were moved
   std::set<std::string> found_before_;  // the failures that it had found
-  bool aside_is_resumable_ = false;
+  bool aside_is_unfinished_ = false;    // then it stays, because the program that began it can resume it
 };
 
 }  // namespace orrery::tools

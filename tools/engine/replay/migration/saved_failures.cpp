@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/plan/backend.hpp"
+#include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/input/shipped.hpp"
 #include "tools/base/input/targets.hpp"
 #include "tools/engine/replay/origin.hpp"
@@ -43,8 +44,10 @@ void migrate_origin(trace::Json& origin) {
     origin["original"] = std::move(made);
   }
   trace::Json& original = origin.at("original");
+  const std::string label = original.value("scenario", "");
+  original["scenario"] = scenario::migrated_label(label);
   if (original.contains("file")) return;
-  const Target target = target_of_label(original.value("scenario", ""));
+  const Target target = target_of_label(label);
   original["file"] = target.file;
   original["variant"] = target.variant;
 }

@@ -7,7 +7,7 @@
 
 namespace orrery::tools {
 
-/// Gives an `origin` its `original`, with the file and variant if they can be found.
+/// Gives an `origin` its `original`, with today's keys in its label, and the file and variant if they can be found.
 void migrate_origin(trace::Json& origin);
 
 /// Whether the saved failure has no `original` and is not minimized, so that it is the best record of its original.
