@@ -13,7 +13,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "layout"))
-from unittest_summary import run_and_summarise  # noqa: E402
+from unittest_summary import components, run_and_summarise  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 BASE = {"name": "keys", "duration": "3s", "system": {"kind": "raft", "nodes": 3}}
@@ -67,6 +67,7 @@ class Migration(unittest.TestCase):
         swept = BASE | {"sweep": {"recovery": ["1s"]}, "draw": {"x": "calm"}}
         self.assertEqual(self.resolved(swept)["draw"], {"x": "recovery"})
 
+    @components
     def test_only_current_keys_are_offered(self):
         self.assertNotIn("calm", self.orrery("validate", self.save(BASE | {"xyzzy": 1}), status=2))
         keys = json.loads(self.orrery("schema"))["definitions"]["scenario"]["properties"]
