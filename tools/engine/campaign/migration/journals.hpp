@@ -1,4 +1,4 @@
-// Converts the journals of earlier releases as they are read: the first format, whose records are not packed, and
+// Converts the journals of earlier releases on reading: the first format, whose records are not packed, and
 // records that have doubts instead of obligations (see reports.hpp).
 #pragma once
 

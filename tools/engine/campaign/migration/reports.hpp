@@ -1,4 +1,4 @@
-// Converts the reports of earlier releases as they are read. Before runs counted their obligations, they recorded only
+// Converts the reports of earlier releases on reading. Before runs counted their obligations, they recorded only
 // their doubts, so such a campaign keeps the verdict that it had, by the rules of its time.
 #pragma once
 

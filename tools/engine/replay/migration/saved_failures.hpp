@@ -1,4 +1,4 @@
-// Converts the saved failures of earlier releases as they are read. The first ones have no `origin.original`, only a
+// Converts the saved failures of earlier releases on reading. The first ones have no `origin.original`, only a
 // label and a seed, and did not record the overrides of their campaign.
 #pragma once
 
