@@ -34,7 +34,7 @@ subdir('system')
 subdir('tools')
 subdir('tools/sdk/testing')
 subdir('tools/engine/executor')
-subdir('tools/engine/campaign')
+subdir('tools/engine/fuzz')
 subdir('tools/intercept/compose')
 subdir('tools/render/traffic')
 subdir('tools/render/diagrams')
@@ -156,9 +156,9 @@ test('cluster', python, args: [files('tools/cluster/cluster_test.py'), orrery], 
 
 test('obligations', python, args: [files('tools/engine/verdict/obligations_test.py'), orrery], suite: 'unit',
   timeout: test_time, workdir: meson.project_source_root())
-test('hidden failures', python, args: [files('tools/engine/campaign/hidden_failures_test.py'), orrery], suite: 'unit',
+test('hidden failures', python, args: [files('tools/engine/fuzz/hidden_failures_test.py'), orrery], suite: 'unit',
   timeout: test_time, workdir: meson.project_source_root())
-test('questions', python, args: [files('tools/engine/campaign/questions_test.py'), orrery], suite: 'unit', timeout: 600,
+test('questions', python, args: [files('tools/engine/fuzz/questions_test.py'), orrery], suite: 'unit', timeout: 600,
   workdir: meson.project_source_root())
 
 test('names and labels', python, args: [files('tools/report/runs/display_names_test.py'), orrery], suite: 'unit',
@@ -193,7 +193,7 @@ test('outputs of one run', python, args: [files('tools/report/runs/run_files_tes
 test('measurements', python, args: [files('tools/report/results/measurements_test.py'), orrery], suite: 'unit',
   timeout: test_time)
 
-test('swarms script', python, args: [files('tools/engine/campaign/swarms_test.py'), orrery], suite: with_components, timeout: 600)
+test('swarms script', python, args: [files('tools/engine/fuzz/swarms_test.py'), orrery], suite: with_components, timeout: 600)
 
 test('second Slurm campaign', python, args: [files('tools/cluster/second_campaign_test.py'), orrery], suite: ['cluster', 'components'],
   timeout: 600)

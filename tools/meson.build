@@ -13,8 +13,8 @@ subdir('intercept')
 subdir('intercept/maelstrom')
 subdir('intercept/compose')
 subdir('engine/executor')
+subdir('engine/signature')
 subdir('engine/verdict')
-subdir('engine/campaign')
 subdir('engine/run')
 subdir('engine/shrink')
 subdir('engine/replay')
@@ -49,8 +49,8 @@ subdir('dev/commands')
 # as tools/dev/compile_cost.py shows it. The linker keeps the first copy of an inline function, so the optimized ones come first.
 libraries = {
   'sim': {'level': warm, 'args': xxhash_dispatches ? ['-DORRERY_XXHASH_DISPATCHES'] : [],
-    'sources': [process_sources, sim_world_sources, sim_plan_sources, sim_faults_sources, sim_run_sources, history_sources,
-      sim_language_sources, sim_measure_sources, json_parser_sources, trace_sources]},
+    'sources': [process_sources, sim_world_sources, sim_plan_sources, sim_scripting_sources, sim_faults_sources,
+      sim_driver_sources, sim_run_sources, history_sources, sim_language_sources, sim_measure_sources, json_parser_sources, trace_sources]},
   'raft': {'level': warm, 'args': is_fully_optimized ? [] : ['-DORRERY_FLATTEN='],
     'sources': [echo_sources, kv_sources, raft_sources, spec_sources, sim_search_sources, sim_shrink_sources]},
   'rings_and_locks': {'level': warm,
@@ -73,7 +73,7 @@ libraries = {
     'sources': [scenario_sources, console_sources, input_sources, output_sources, scaffold_sources, embedded_source,
       pcap_sources, events_sources, html_sources]},
   'engine': {'level': cool, 'uses': own_systems,
-    'sources': [executor_sources, verdict_sources, campaign_sources, run_scenario_sources, shrink_sources, replay_sources,
+    'sources': [executor_sources, signature_sources, verdict_sources, run_scenario_sources, shrink_sources, replay_sources,
       fuzz_sources, verdict_report_sources, reports_sources, runs_sources, fuzz_report_sources, catalog_sources, templates_sources,
       commands_sources]},
   'diagrams': {'level': cool,

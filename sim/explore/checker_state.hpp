@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/explore/likeness.hpp"
+#include "sim/explore/state_equivalence.hpp"
 
 namespace orrery::explore {
 
@@ -14,12 +14,12 @@ namespace orrery::explore {
 class CheckerState final : public Remembered {
  public:
   /// Adds the notes that name nodes to `lanes`. All arguments must outlive it.
-  CheckerState(const Likeness& likeness, const Renamings& renamings, Lanes lanes)
-      : likeness_(likeness), renamings_(renamings), lanes_(lanes) {}
+  CheckerState(const StateEquivalence& equivalence, const Renamings& renamings, Lanes lanes)
+      : equivalence_(equivalence), renamings_(renamings), lanes_(lanes) {}
 
   bool read(const Judge& checker) override {
     ++position_;
-    if (!likeness_.recalls || !checker.recall(*this)) opaque_.push_back(&checker);
+    if (!equivalence_.recalls || !checker.recall(*this)) opaque_.push_back(&checker);
     return true;
   }
   void note(std::uint64_t what, NodeId who, NodeId whom) override {
@@ -52,7 +52,7 @@ class CheckerState final : public Remembered {
     const Judge* excluded_;
   };
 
-  const Likeness& likeness_;
+  const StateEquivalence& equivalence_;
   const Renamings& renamings_;
   Lanes lanes_;
   std::uint64_t position_ = 0;

@@ -44,9 +44,10 @@ class Sends final : public sim::Observer {
 
 }  // namespace
 
-Expander::Expander(sim::World root, Budget budget, const Likeness& likeness, std::uint64_t memory, Reduction reduction)
+Expander::Expander(sim::World root, Budget budget, const StateEquivalence& equivalence, std::uint64_t memory,
+                   Reduction reduction)
     : budget_(std::move(budget)),
-      likeness_(likeness),
+      equivalence_(equivalence),
       memory_(memory - memory / 4),
       reduction_(reduction),
       kept_(std::clamp<std::uint64_t>(memory / 4 / bytes_of_world, 1, most_kept)) {
@@ -76,10 +77,10 @@ void Expander::learn_from(const sim::World& world) {
 }
 
 void Expander::begin_anew() {
-  situations_.emplace(*root_, budget_, likeness_);
-  mover_.emplace(*situations_, budget_, likeness_, *picks_);
+  situations_.emplace(*root_, budget_, equivalence_);
+  mover_.emplace(*situations_, budget_, equivalence_, *picks_);
   known_ = {};
-  local_moves_.emplace(*situations_, *root_, likeness_);
+  local_moves_.emplace(*situations_, *root_, equivalence_);
   ranks_after_timer_ = {};
   picks_made_.assign(1, {});
   picks_by_hash_ = {};
@@ -271,7 +272,7 @@ void Expander::cache_tried(const Move& move) {
   known_.add(situation, tried_, std::min(level.moves.size(), most_room));
   // Without time and random choices, a timer's effect depends only on its node.
   const Outcome& outcome = tried_.front();
-  if (move.kind == Kind::fire && likeness_.timeless && outcome.ways == 1 && !outcome.fails &&
+  if (move.kind == Kind::fire && equivalence_.timeless && outcome.ways == 1 && !outcome.fails &&
       ranks_after_timer_.find(timer_key(situation, move)) == NumberTable::absent) {
     const std::uint64_t before = situations_->local(situation, move.node).rank;
     const std::uint64_t after = std::max(before, situations_->local(outcome.situation, move.node).rank);

@@ -27,12 +27,12 @@ enum class Reduction : std::uint8_t {
 class Expander {
  public:
   /// `root` must be frozen. The cache is cleared when it grows beyond `memory` bytes.
-  Expander(sim::World root, Budget budget, const Likeness& likeness, std::uint64_t memory,
+  Expander(sim::World root, Budget budget, const StateEquivalence& equivalence, std::uint64_t memory,
            Reduction reduction = Reduction::none);
   Expander(const Expander&) = delete;
   Expander& operator=(const Expander&) = delete;
 
-  /// REQUIRES: `exchange` outlives this, and all expanders that use it have the same root, budget and likeness.
+  /// REQUIRES: `exchange` outlives this, and all expanders that use it have the same root, budget and equivalence.
   void share_through(MoveExchange& exchange) { exchange_ = &exchange; }
   /// Records whether each of these is ever evaluated, which slows the search until all have been.
   void watch_invariants(const InvariantSet& invariants) { watched_ = invariants; }
@@ -116,10 +116,10 @@ class Expander {
   [[nodiscard]] FatalRun fatal_run(const Move& move, sim::MilestoneMark before);
 
   Budget budget_;
-  Likeness likeness_;
+  StateEquivalence equivalence_;
   std::uint64_t memory_;
   Reduction reduction_;
-  std::shared_ptr<BranchingPicks> picks_ = std::make_shared<BranchingPicks>(likeness_.timeless);
+  std::shared_ptr<BranchingPicks> picks_ = std::make_shared<BranchingPicks>(equivalence_.timeless);
   std::shared_ptr<const sim::World> root_;
   std::uint64_t root_digest_ = 0;
   std::uint64_t highest_rank_ = 0;  // the highest term that the budget allows

@@ -27,9 +27,9 @@ bool has_only_local_checkers(const sim::World& world) {
 
 }  // namespace
 
-LocalMoves::LocalMoves(const Situations& situations, const sim::World& root, const Likeness& likeness)
+LocalMoves::LocalMoves(const Situations& situations, const sim::World& root, const StateEquivalence& equivalence)
     : situations_(situations),
-      is_enabled_(likeness.remembered && likeness.facts == nullptr && has_only_local_checkers(root)) {}
+      is_enabled_(equivalence.remembered && equivalence.facts == nullptr && has_only_local_checkers(root)) {}
 
 std::uint64_t LocalMoves::key_of(SituationId before, const Move& move) const {
   return mix(situations_.hash_without_others(before, move.node), KnownMoves::key_of(move));

@@ -17,7 +17,7 @@ namespace orrery::explore {
 class LocalMoves {
  public:
   /// `situations` outlives it.
-  LocalMoves(const Situations& situations, const sim::World& root, const Likeness& likeness);
+  LocalMoves(const Situations& situations, const sim::World& root, const StateEquivalence& equivalence);
 
   /// Learns from all outcomes of a move that was executed. Returns whether it can now predict them.
   bool learn(SituationId before, const Move& move, std::span<const Outcome> outcomes);

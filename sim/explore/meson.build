@@ -2,10 +2,10 @@
 sim_explore_sources = files(
   'expander.cpp',
   'expander_exchange.cpp',
-  'likeness.cpp',
   'local_moves.cpp',
   'mover.cpp',
   'search.cpp',
   'situations.cpp',
+  'state_equivalence.cpp',
   'walks.cpp',
 )

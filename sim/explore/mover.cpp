@@ -49,18 +49,18 @@ void Mover::take(World& world, const Move& move, std::vector<Act>* acts) const {
   const auto tell_picks = [&] {
     for (std::size_t i = first; acts != nullptr && i < acts->size(); ++i) (*acts)[i].picks = picks_.foretold(move.node);
   };
-  sim::whereabouts->has_read_clock = false;
+  sim::crash_context->has_read_clock = false;
   try {
     take_alone(world, move, acts);
     while (budget_.instant_disks && world.violation() == nullptr && sim::pending_sync(world, move.node))
       take_alone(world, {Move::Kind::persist, move.node}, acts);
   } catch (const EnsureFailure&) {
-    sim::whereabouts->doing = sim::Whereabouts::Doing::nothing;
+    sim::crash_context->doing = sim::CrashContext::Doing::nothing;
     tell_picks();
     throw;
   }
   tell_picks();
-  if (!likeness_.timeless && (sim::whereabouts->has_read_clock || has_racing_timers(world.node(move.node))))
+  if (!equivalence_.timeless && (sim::crash_context->has_read_clock || has_racing_timers(world.node(move.node))))
     picks_.sampled().timing = true;
 }
 
@@ -77,7 +77,7 @@ void Mover::take_alone(World& world, const Move& move, std::vector<Act>* acts) c
     case Move::Kind::fire:
       return world.step(expected(sim::pending_timer(world, move.node, {move.what})));
     case Move::Kind::ask: {
-      const Duration patience = likeness_.timeless ? endless_patience : Duration(0);
+      const Duration patience = equivalence_.timeless ? endless_patience : Duration(0);
       if (world.invoke(move.node, budget_.asks[move.what].command, patience, {move.which}) == OperationId{})
         throw Unlike();
       return;

@@ -28,8 +28,8 @@ struct FatalRun {
 class Mover {
  public:
   /// All arguments must outlive this object. `picks` supplies the worlds' random choices.
-  Mover(Situations& situations, const Budget& budget, const Likeness& likeness, BranchingPicks& picks)
-      : situations_(situations), budget_(budget), likeness_(likeness), picks_(picks) {}
+  Mover(Situations& situations, const Budget& budget, const StateEquivalence& equivalence, BranchingPicks& picks)
+      : situations_(situations), budget_(budget), equivalence_(equivalence), picks_(picks) {}
 
   /// `acts`, if not null, receives the actions taken, even if the code under test throws. Throws Unlike if the move is
   /// not enabled in the world.
@@ -43,7 +43,7 @@ class Mover {
 
   Situations& situations_;
   const Budget& budget_;
-  const Likeness& likeness_;
+  const StateEquivalence& equivalence_;
   BranchingPicks& picks_;
 };
 

@@ -68,14 +68,14 @@ std::uint64_t timers_before(const sim::PendingEvent& timer, std::span<const sim:
       timers, [&](const sim::PendingEvent& other) { return other.node == timer.node && other.at < timer.at; }));
 }
 
-Situations::Situations(const sim::World& root, const Budget& budget, const Likeness& likeness)
+Situations::Situations(const sim::World& root, const Budget& budget, const StateEquivalence& equivalence)
     : budget_(budget),
-      likeness_(likeness),
-      renamings_(likeness.exchanged),
+      equivalence_(equivalence),
+      renamings_(equivalence.exchanged),
       nodes_(root.node_count()),
       history_at_root_(root.history().size()),
       lanes_now_(renamings_.count()),
-      trails_now_(likeness.remembered ? 0 : nodes_) {
+      trails_now_(equivalence.remembered ? 0 : nodes_) {
   for (std::size_t i = 0; i < root.history().size(); ++i)
     if (!root.history()[i].done) open_at_root_.push_back(i);
   for (std::uint32_t i = 0; i < nodes_; ++i) locals_now_.push_back(local_of(root, {i}));
@@ -89,7 +89,7 @@ LetterId Situations::letter_of(const sim::PendingEvent& delivery) {
   const std::uint64_t link = std::uint64_t{delivery.from.value} * nodes_ + delivery.node.value;
   const std::uint64_t bytes = mix(delivery.message->hash(), link);
   if (const LetterId known = letters_by_bytes_.find(bytes); known != NumberTable::absent) return known;
-  const std::vector<std::uint64_t> lanes = likeness_.timeless ? lanes_of(delivery) : std::vector{bytes};
+  const std::vector<std::uint64_t> lanes = equivalence_.timeless ? lanes_of(delivery) : std::vector{bytes};
   const std::uint64_t first = lanes.front();
   LetterId id = letters_by_lane_.find(first);
   if (id == NumberTable::absent) {
@@ -104,7 +104,7 @@ LetterId Situations::letter_of(const sim::PendingEvent& delivery) {
 }
 
 std::vector<std::uint64_t> Situations::lanes_of(const sim::PendingEvent& delivery) const {
-  LaneDigest digest(likeness_, renamings_);
+  LaneDigest digest(equivalence_, renamings_);
   digest.node(delivery.from);
   digest.node(delivery.node);
   visit(digest, *delivery.message);
@@ -113,8 +113,8 @@ std::vector<std::uint64_t> Situations::lanes_of(const sim::PendingEvent& deliver
 
 bool Situations::ask_if_spent(std::uint32_t local, LetterId letter) {
   const Process* const receiver = locals_[local].process.get();
-  const bool spent =
-      receiver != nullptr && !letters_[letter].ordered && likeness_.facts->spent(*receiver, letters_[letter].message);
+  const bool spent = receiver != nullptr && !letters_[letter].ordered &&
+                     equivalence_.facts->spent(*receiver, letters_[letter].message);
   spent_.add(std::uint64_t{local} << 32U | letter, spent ? 1 : 0);
   return spent;
 }
@@ -129,9 +129,9 @@ void Situations::visit_runtime_state(const sim::World& world, const sim::Node& n
   for (const Lsn lsn : {disk.appended(), disk.told(), disk.requested(), disk.truly_durable()}) number(lsn.value);
   number(node.held.size());
   for (const sim::HeldSend& held : node.held) whole(held.after.value, held.to, held.message);
-  if (!likeness_.timeless)
+  if (!equivalence_.timeless)
     number(number_of(node.clock.reading(world.now()) - node.clock.monotonic(world.now()).time_since_epoch()));
-  if (!likeness_.journals) return;
+  if (!equivalence_.journals) return;
   whole(0, no_node, disk.checkpoint());
   if (disk.checkpoint_pending()) {
     sim::Disk synced = disk;
@@ -155,7 +155,7 @@ std::uint32_t Situations::local_of(const sim::World& world, NodeId id) {
   const std::uint64_t bytes = sink.hash();
   std::uint32_t local = locals_by_bytes_.find(bytes);
   if (local == NumberTable::absent) {
-    local = new_local(world, id, likeness_.timeless ? lanes_of(world, id) : std::vector{bytes});
+    local = new_local(world, id, equivalence_.timeless ? lanes_of(world, id) : std::vector{bytes});
     locals_by_bytes_.add(bytes, local);
   }
   return local;
@@ -163,7 +163,7 @@ std::uint32_t Situations::local_of(const sim::World& world, NodeId id) {
 
 std::vector<std::uint64_t> Situations::lanes_of(const sim::World& world, NodeId id) const {
   const sim::Node& node = world.node(id);
-  LaneDigest digest(likeness_, renamings_);
+  LaneDigest digest(equivalence_, renamings_);
   digest.node(id);
   node.process->visit_with(digest);
   // Sends that wait for the disk are sorted by receiver name, and that order must not affect the digest.
@@ -173,7 +173,7 @@ std::vector<std::uint64_t> Situations::lanes_of(const sim::World& world, NodeId 
       world, node, [&](std::uint64_t number) { digest.number(number); },
       [&](std::uint64_t after, NodeId to, const Message& message) {
         if (to == no_node) return visit(digest, message);
-        LaneDigest held(likeness_, renamings_);
+        LaneDigest held(equivalence_, renamings_);
         held.node(id);
         held.node(to);
         held.number(mix(after, held_for[to.value]++));
@@ -188,10 +188,10 @@ std::uint32_t Situations::new_local(const sim::World& world, NodeId id, ConstLan
   if (const std::uint32_t known = locals_by_lane_.find(lanes.front()); known != NumberTable::absent) return known;
   const sim::Node& node = world.node(id);
   const bool up = node.status == sim::Status::up;
-  locals_.push_back({likeness_.spent && up ? node.process->clone() : nullptr, up,
+  locals_.push_back({equivalence_.spent && up ? node.process->clone() : nullptr, up,
                      rank_in(node.face, world.setup().system->rank_field)});
   local_lanes_.insert(local_lanes_.end(), lanes.begin(), lanes.end());
-  LaneDigest face(likeness_, renamings_);
+  LaneDigest face(equivalence_, renamings_);
   face.node(id);
   if (up) node.face.visit_with(face);
   face_lanes_.insert(face_lanes_.end(), face.lanes().begin(), face.lanes().end());
@@ -211,7 +211,7 @@ std::uint64_t Situations::hash_without_others(SituationId id, NodeId node) const
 void Situations::recall(SituationId id) {
   const auto first = static_cast<std::ptrdiff_t>(std::size_t{id} * nodes_);
   std::copy_n(locals_of_.begin() + first, nodes_, locals_now_.begin());
-  if (!likeness_.remembered) std::copy_n(trails_of_.begin() + first, nodes_, trails_now_.begin());
+  if (!equivalence_.remembered) std::copy_n(trails_of_.begin() + first, nodes_, trails_now_.begin());
 }
 
 SituationId Situations::after(const sim::World& parent, const sim::World& world, SituationId before, const Move& move,
@@ -223,7 +223,7 @@ SituationId Situations::after(const sim::World& parent, const sim::World& world,
                                   : mix(word_of_halves(static_cast<std::uint32_t>(move.kind), move.node.value),
                                         word_of_halves(move.what, move.which));
   const std::uint64_t step = mix(event, picks);
-  if (!likeness_.remembered) {
+  if (!equivalence_.remembered) {
     std::uint64_t& trail = trails_now_[move.node.value];
     trail = mix(mix(trail, step), number_of(world.now()));
   }
@@ -232,14 +232,14 @@ SituationId Situations::after(const sim::World& parent, const sim::World& world,
   const CheckerState checkers = read_checkers(world);
   if (checkers.has_opaque_change_since(parent)) {
     has_opaque_checker_ = true;
-    if (!likeness_.ignores_order) precedence = mix(hash(before), step);
+    if (!equivalence_.ignores_order) precedence = mix(hash(before), step);
   }
   return situation_of(world, checkers, precedence);
 }
 
 CheckerState Situations::read_checkers(const sim::World& world) {
   std::ranges::fill(lanes_now_, 0);
-  CheckerState checkers(likeness_, renamings_, lanes_now_);
+  CheckerState checkers(equivalence_, renamings_, lanes_now_);
   world.recall(checkers);
   return checkers;
 }
@@ -247,7 +247,7 @@ CheckerState Situations::read_checkers(const sim::World& world) {
 SituationId Situations::situation_of(const sim::World& world, const CheckerState& checkers, std::uint64_t precedence) {
   for (const std::uint32_t local : locals_now_) add_lanes(lanes_now_, lanes_in(local_lanes_, local));
   note_pending(world);
-  const Duration now = likeness_.timeless ? Duration(0) : world.now();
+  const Duration now = equivalence_.timeless ? Duration(0) : world.now();
   const std::uint64_t ended = note_operations(world);
   std::uint64_t of_nobody = mix(mix(time_topic, number_of(now)), mix(ended, precedence));
   for (const std::uint64_t trail : trails_now_) of_nobody = mix(of_nobody, trail);
@@ -285,7 +285,7 @@ void Situations::write(SituationId id, NodeId moved, std::vector<std::uint64_t>&
   std::uint64_t* to = &words[first];
   to[written_counts] = word_of_halves(situation.look, situation.move_count);
   to[written_local] = lanes_in(local_lanes_, local_id(id, moved)).front();
-  to[written_trail] = likeness_.remembered ? 0 : trails_of_[std::size_t{id} * nodes_ + moved.value];
+  to[written_trail] = equivalence_.remembered ? 0 : trails_of_[std::size_t{id} * nodes_ + moved.value];
   to[written_now] = number_of(situation.now);
   to[written_ended] = situation.ended;
   to[written_precedence] = situation.precedence;
@@ -307,7 +307,7 @@ SituationId Situations::read(SituationId before, NodeId moved, std::span<const s
   if (local == NumberTable::absent) return NumberTable::absent;
   recall(before);
   locals_now_[moved.value] = local;
-  if (!likeness_.remembered) trails_now_[moved.value] = fixed[written_trail];
+  if (!equivalence_.remembered) trails_now_[moved.value] = fixed[written_trail];
   moves_now_.clear();
   for (std::size_t i = 0; i < listed.size(); i += 2)
     moves_now_.push_back({static_cast<Move::Kind>(high_half(listed[i])), NodeId{low_half(listed[i])},
@@ -323,7 +323,7 @@ void Situations::note_pending(const sim::World& world) {
   moves_now_.clear();
   timers_now_.clear();
   const auto note = [&](const sim::PendingEvent& event, Topic topic, std::uint64_t earlier) {
-    const Duration due = likeness_.timeless ? Duration(0) : std::max(event.at, world.now());
+    const Duration due = equivalence_.timeless ? Duration(0) : std::max(event.at, world.now());
     renamings_.add(lanes_now_, mix(mix(topic, event.argument), mix(number_of(due), earlier)), event.node);
   };
   world.for_each_pending([&](const sim::PendingEvent& event) {
@@ -333,7 +333,7 @@ void Situations::note_pending(const sim::World& world) {
     moves_now_.push_back({Move::Kind::persist, event.node});
   });
   for (const sim::PendingEvent& timer : timers_now_) {
-    const std::uint64_t earlier = likeness_.timeless ? 0 : timers_before(timer, timers_now_);
+    const std::uint64_t earlier = equivalence_.timeless ? 0 : timers_before(timer, timers_now_);
     note(timer, timer_topic, earlier);
     if (earlier == 0) moves_now_.push_back({Move::Kind::fire, timer.node, static_cast<std::uint32_t>(timer.argument)});
   }
@@ -361,7 +361,7 @@ void Situations::add_asks(const sim::World& world) {
   for (std::uint32_t i = 0; i < budget_.asks.size(); ++i) {
     const NodeId client = budget_.asks[i].client;
     if (before[client.value]-- != 0 || !world.up(client) || !world.node(client).outstanding.empty()) continue;
-    if (!likeness_.timeless)
+    if (!equivalence_.timeless)
       moves_now_.push_back({Move::Kind::ask, client, i, no_node.value});
     else
       for (const NodeId server : world.setup().system_setup.servers)
@@ -401,7 +401,7 @@ std::uint64_t Situations::bytes() const {
   const std::uint64_t words = letter_lanes_.capacity() + local_lanes_.capacity() + face_lanes_.capacity() +
                               situation_lanes_.capacity() + trails_of_.capacity() + locals_of_.capacity() / 2;
   return words * sizeof(std::uint64_t) + situations_.capacity() * sizeof(Situation) + moves_.capacity() * sizeof(Move) +
-         letters_.size() * of_message + locals_.size() * (likeness_.spent ? of_process : sizeof(Local)) +
+         letters_.size() * of_message + locals_.size() * (equivalence_.spent ? of_process : sizeof(Local)) +
          letters_by_bytes_.bytes() + letters_by_lane_.bytes() + locals_by_bytes_.bytes() + locals_by_lane_.bytes() +
          situations_by_lane_.bytes() + spent_.bytes();
 }

@@ -12,9 +12,9 @@
 
 #include "sim/explore/budget.hpp"
 #include "sim/explore/checker_state.hpp"
-#include "sim/explore/likeness.hpp"
 #include "sim/explore/move.hpp"
 #include "sim/explore/number_table.hpp"
+#include "sim/explore/state_equivalence.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::explore {
@@ -45,7 +45,7 @@ struct Local {
 class Situations {
  public:
   /// `budget` outlives it. The situation of `root` has the number 0.
-  Situations(const sim::World& root, const Budget& budget, const Likeness& likeness);
+  Situations(const sim::World& root, const Budget& budget, const StateEquivalence& equivalence);
 
   [[nodiscard]] LetterId letter_of(const sim::PendingEvent& delivery);
   /// The situation of `world`, a fork of `parent` to which `move` was applied with the random choices `picks`. `before`
@@ -78,7 +78,7 @@ class Situations {
   [[nodiscard]] bool is_up(SituationId id, NodeId node) const { return local(id, node).up; }
   /// Whether the letter can no longer have an effect on a receiver in state `local`.
   [[nodiscard]] bool is_spent(std::uint32_t local, LetterId letter) {
-    if (!likeness_.spent) return false;
+    if (!equivalence_.spent) return false;
     const std::uint32_t known = spent_.find(std::uint64_t{local} << 32U | letter);
     return known == NumberTable::absent ? ask_if_spent(local, letter) : known != 0;
   }
@@ -130,7 +130,7 @@ class Situations {
   }
 
   const Budget& budget_;
-  Likeness likeness_;
+  StateEquivalence equivalence_;
   Renamings renamings_;
   std::uint32_t nodes_;
   std::vector<bool> ordered_;  // by link

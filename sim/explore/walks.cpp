@@ -56,8 +56,8 @@ class Priorities {
 
 }  // namespace
 
-Walker::Walker(sim::World root, Budget budget, const Likeness& likeness, bool samples)
-    : budget_(std::move(budget)), likeness_(likeness), samples_(samples), root_(std::move(root)) {
+Walker::Walker(sim::World root, Budget budget, const StateEquivalence& equivalence, bool samples)
+    : budget_(std::move(budget)), equivalence_(equivalence), samples_(samples), root_(std::move(root)) {
   root_.set_choices(picks_);
   for (std::uint32_t i = 0; i < root_.node_count(); ++i)
     highest_rank_ = std::max(highest_rank_, rank_of(root_, {i}) + budget_.terms);
@@ -65,8 +65,8 @@ Walker::Walker(sim::World root, Budget budget, const Likeness& likeness, bool sa
 
 Walk Walker::walk(std::uint64_t number, std::uint32_t most_moves, std::vector<Act>* acts) {
   if (!letters_ || letters_->bytes() > bytes_of_letters) {
-    letters_.emplace(root_, budget_, Likeness());
-    mover_.emplace(*letters_, budget_, likeness_, *picks_);
+    letters_.emplace(root_, budget_, StateEquivalence());
+    mover_.emplace(*letters_, budget_, equivalence_, *picks_);
   }
   std::uint64_t luck = mix(number, root_.events());
   const std::uint64_t patience = moves_between_reshuffles.at(luck % moves_between_reshuffles.size());
@@ -146,7 +146,7 @@ void Walker::list_offers(const Place& place) {
     if (event.kind == EventKind::timer) timers_.push_back(event);
   });
   for (const sim::PendingEvent& timer : timers_)
-    if (likeness_.timeless || timers_before(timer, timers_) == 0)
+    if (equivalence_.timeless || timers_before(timer, timers_) == 0)
       offer(place, {Move::Kind::fire, timer.node, static_cast<std::uint32_t>(timer.argument)}, timer);
   offer_asks(place);
   for (NodeId node{0}; node.value < world.node_count(); ++node.value) {
@@ -177,7 +177,7 @@ void Walker::offer_asks(const Place& place) {
     for (std::uint32_t before = 0; before < i; ++before)
       is_next = is_next && (place.asked[before] || budget_.asks[before].client != client);
     if (!is_next || !place.world.up(client) || !place.world.node(client).outstanding.empty()) continue;
-    if (!likeness_.timeless)
+    if (!equivalence_.timeless)
       offer(place, {Move::Kind::ask, client, i, no_node.value});
     else
       for (const NodeId server : place.world.setup().system_setup.servers)

@@ -25,9 +25,9 @@ struct Walk {
 
 class Walker {
  public:
-  /// `root` must be frozen. Only the `timeless` setting of `likeness` is used. `samples`: wide random choices take
+  /// `root` must be frozen. Only the `timeless` setting of `equivalence` is used. `samples`: wide random choices take
   /// random values.
-  Walker(sim::World root, Budget budget, const Likeness& likeness, bool samples = false);
+  Walker(sim::World root, Budget budget, const StateEquivalence& equivalence, bool samples = false);
   Walker(const Walker&) = delete;
   Walker& operator=(const Walker&) = delete;
 
@@ -69,10 +69,10 @@ class Walker {
   [[nodiscard]] std::uint64_t rank_of(const sim::World& world, NodeId node) const;
 
   Budget budget_;
-  Likeness likeness_;
+  StateEquivalence equivalence_;
   bool samples_;
   bool varies_timing_ = false;
-  std::shared_ptr<BranchingPicks> picks_ = std::make_shared<BranchingPicks>(likeness_.timeless);
+  std::shared_ptr<BranchingPicks> picks_ = std::make_shared<BranchingPicks>(equivalence_.timeless);
   sim::World root_;
   std::optional<Situations> letters_;
   std::optional<Mover> mover_;

@@ -4,9 +4,9 @@
 #include <span>
 #include <string>
 
-#include "sim/faults/director_event.hpp"
 #include "sim/faults/fault_notes.hpp"
 #include "sim/plan/fault_kinds.hpp"
+#include "sim/scripting/director_event.hpp"
 
 namespace orrery::sim {
 namespace {

@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "sim/faults/budget.hpp"
-#include "sim/faults/evaluate.hpp"
 #include "sim/faults/fault_effects.hpp"
 #include "sim/faults/fault_instance.hpp"
 #include "sim/faults/fault_triggers.hpp"
-#include "sim/faults/scripts.hpp"
-#include "sim/faults/watchlist.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
+#include "sim/scripting/watchlist.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

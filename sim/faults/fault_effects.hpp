@@ -5,10 +5,10 @@
 #include <memory>
 #include <span>
 
-#include "sim/faults/evaluate.hpp"
 #include "sim/faults/fault_instance.hpp"
-#include "sim/faults/scripts.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "sim/faults/evaluate.hpp"
-#include "sim/faults/scripts.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
-#include "sim/faults/director_event.hpp"
 #include "sim/faults/fault_targets.hpp"
 #include "sim/plan/fault_kinds.hpp"
+#include "sim/scripting/director_event.hpp"
 
 namespace orrery::sim {
 namespace {

@@ -8,10 +8,10 @@
 #include <optional>
 #include <vector>
 
-#include "sim/faults/evaluate.hpp"
-#include "sim/faults/scripts.hpp"
-#include "sim/faults/watchlist.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
+#include "sim/scripting/watchlist.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

@@ -126,8 +126,8 @@ void Faults::begin_recovery_period(World& world) {
   active_.end_all(context(world));
 }
 
-void Faults::tidy(World& world) {
-  active_.tidy(context(world));
+void Faults::after_fault_event(World& world) {
+  active_.after_fault_event(context(world));
   update_quiet(world);
 }
 
@@ -165,7 +165,7 @@ bool Faults::has_healed_fully(const World& world) const {
 
 // --- After every event
 
-void Faults::take_down(World& world, const Happening& happening) {
+void Faults::record_event(World& world, const Happening& happening) {
   if (!state_.messages.empty()) count_messages(world, happening);
   if (happening.event != nullptr && happening.event->kind == EventKind::deliver) {
     const Type& type = happening.event->message.type();

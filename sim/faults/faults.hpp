@@ -6,7 +6,7 @@
 //   how it ends      ActiveFaults
 //
 // Faults connects them, keeps the RunState that conditions read, and tells the world when liveness deadlines run. An
-// action may begin a script of operations, so scripts are kept here too. PlanDirector (plan_director.hpp) calls it.
+// action may begin a script of operations, so scripts are kept here too. ScenarioDriver (scenario_driver.hpp) calls it.
 #pragma once
 
 #include <array>
@@ -15,14 +15,14 @@
 #include <vector>
 
 #include "sim/faults/active_faults.hpp"
-#include "sim/faults/director_event.hpp"
-#include "sim/faults/evaluate.hpp"
 #include "sim/faults/fault_targets.hpp"
 #include "sim/faults/fault_triggers.hpp"
-#include "sim/faults/scripts.hpp"
 #include "sim/faults/syscall_traps.hpp"
 #include "sim/measure/measure_recorder.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/director_event.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {
@@ -46,9 +46,9 @@ class Faults {
   /// Handles one of the director's events that are not about steps.
   void act(World& world, DirectorEvent event, std::uint32_t what, std::uint32_t unit);
   /// Call after each of the director's events. Forgets the faults that are over, and starts or stops quiet time.
-  void tidy(World& world);
+  void after_fault_event(World& world);
   /// Call after every event. Counts messages, facts and measurements, and follows the operations of scripts.
-  void take_down(World& world, const Happening& happening);
+  void record_event(World& world, const Happening& happening);
   /// Call after every event. Starts and ends what waits for a condition. `roles_differ`: a node may have taken or left
   /// a role.
   void watch(World& world, const Happening& happening, bool roles_differ);
@@ -59,7 +59,7 @@ class Faults {
   /// Fires an action now, whatever its trigger is. This is how a step starts one.
   void fire(World& world, std::uint32_t action);
   /// Invokes the operation of a step.
-  void ask(World& world, std::uint32_t script) { scripts_.ask(world, state_, script); }
+  void invoke_script(World& world, std::uint32_t script) { scripts_.ask(world, state_, script); }
   /// With "pace": "steps": a step lets time pass until then.
   void let_move_until(Duration time) { moves_until_ = time; }
 

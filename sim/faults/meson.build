@@ -1,24 +1,12 @@
-# The fault injector: a plan's faults, scripts, steps and questions, and the conditions that they wait for.
+# The fault injector: when a fault fires, whom it hits, what it does and how it ends.
 sim_faults_sources = files(
   'active_faults.cpp',
   'budget.cpp',
-  'early_end.cpp',
-  'evaluate.cpp',
-  'explain.cpp',
-  'exposure.cpp',
   'fault_effects.cpp',
   'fault_notes.cpp',
   'fault_targets.cpp',
   'fault_triggers.cpp',
   'faults.cpp',
   'message_faults.cpp',
-  'phase_follower.cpp',
-  'plan_director.cpp',
-  'recovery_watch.cpp',
-  'scripts.cpp',
-  'services.cpp',
   'syscall_traps.cpp',
-  'watched_questions.cpp',
-  'watchlist.cpp',
-  'written_claims.cpp',
 )

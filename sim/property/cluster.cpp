@@ -5,12 +5,12 @@
 
 #include "algorithms/node/node_process.hpp"
 #include "sim/property/checkers.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 
 namespace orrery {
 
 Duration Cluster::now() const {
-  sim::whereabouts->has_read_clock = true;
+  sim::crash_context->has_read_clock = true;
   return step_.now;
 }
 NodeId Cluster::observer() const {

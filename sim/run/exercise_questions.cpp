@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "sim/faults/plan_director.hpp"
-#include "sim/faults/watched_questions.hpp"
+#include "sim/driver/scenario_driver.hpp"
+#include "sim/driver/watched_questions.hpp"
 
 namespace orrery::sim {
 std::optional<Duration> ExerciseQuestions::judging_time(const World& world, std::size_t i) const {
   const Question& question = plan_->questions[i];
-  const QuestionState& seen = director_of(world).questions()[i];
+  const QuestionState& seen = driver_of(world).questions()[i];
   if (question.judge_when || seen.judged || states_[i].judged) return std::nullopt;
   return question.judge_at ? question.judge_at : asked_at(question, seen);
 }
@@ -38,7 +38,7 @@ std::vector<QuestionReport> ExerciseQuestions::reports(const World& world) const
   std::vector<QuestionReport> reports;
   for (std::size_t i = 0; i < states_.size(); ++i) {
     const Question& question = plan_->questions[i];
-    const QuestionState& seen = director_of(world).questions()[i];
+    const QuestionState& seen = driver_of(world).questions()[i];
     const QuestionState& judged = seen.judged ? seen : states_[i];
     QuestionReport report{question.text, {}, judged.right, question.explain, asked_at(question, seen), judged.judged};
     if (report.asked && *report.asked > world.now()) report.asked.reset();

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/evaluate.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/plan/question.hpp"
+#include "sim/scripting/evaluate.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

@@ -12,7 +12,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/number_test.hpp"
 #include "sim/language/words.hpp"
 #include "sim/measure/statistic_names.hpp"
@@ -23,7 +23,7 @@ namespace {
 
 class ExpectationObligations {
  public:
-  explicit ExpectationObligations(RunReview& run) : run_(run) {}
+  explicit ExpectationObligations(ObligationCollector& run) : run_(run) {}
 
   void list() {
     list_limits();
@@ -117,7 +117,7 @@ class ExpectationObligations {
     }
   }
 
-  RunReview& run_;
+  ObligationCollector& run_;
   const Plan& plan_ = run_.plan;
   const World& world_ = run_.world;
   const Faults& faults_ = faults_of(run_.world);
@@ -127,6 +127,6 @@ class ExpectationObligations {
 
 }  // namespace
 
-void list_expectation_obligations(RunReview& run) { ExpectationObligations(run).list(); }
+void list_expectation_obligations(ObligationCollector& run) { ExpectationObligations(run).list(); }
 
 }  // namespace orrery::sim

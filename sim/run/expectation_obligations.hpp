@@ -2,10 +2,10 @@
 // what a campaign expects.
 #pragma once
 
-#include "sim/run/run_review.hpp"
+#include "sim/run/obligation_collector.hpp"
 
 namespace orrery::sim {
 
-void list_expectation_obligations(RunReview& run);
+void list_expectation_obligations(ObligationCollector& run);
 
 }  // namespace orrery::sim

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/faults/evaluate.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/run/run.hpp"
+#include "sim/scripting/evaluate.hpp"
 
 namespace orrery::sim {
 

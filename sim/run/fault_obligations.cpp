@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::sim {
@@ -15,7 +15,7 @@ namespace {
 
 class FaultObligations {
  public:
-  explicit FaultObligations(RunReview& run) : run_(run) {}
+  explicit FaultObligations(ObligationCollector& run) : run_(run) {}
 
   void list() {
     for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
@@ -63,7 +63,7 @@ class FaultObligations {
                          lacked_target ? run_.stalled : "", plan_.faults.size() > 1 ? doubts::no_faults.name : ""});
   }
 
-  RunReview& run_;
+  ObligationCollector& run_;
   const Plan& plan_ = run_.plan;
   const World& world_ = run_.world;
   const Faults& faults_ = faults_of(run_.world);
@@ -73,6 +73,6 @@ class FaultObligations {
 
 }  // namespace
 
-void list_fault_obligations(RunReview& run) { FaultObligations(run).list(); }
+void list_fault_obligations(ObligationCollector& run) { FaultObligations(run).list(); }
 
 }  // namespace orrery::sim

@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
-#include "sim/faults/services.hpp"
+#include "sim/driver/scenario_driver.hpp"
+#include "sim/driver/services.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -27,7 +27,7 @@ std::string kind_in_mix(const StreamSetup& stream, const std::string& name) {
 
 class LoadObligations {
  public:
-  explicit LoadObligations(RunReview& run) : run_(run) {}
+  explicit LoadObligations(ObligationCollector& run) : run_(run) {}
 
   void list() {
     list_evidence();
@@ -57,11 +57,11 @@ class LoadObligations {
       list_.raise(doubts::no_load, "no operation succeeded", has_load ? "find out why with --diagram" : advice.no_load)
           .cause = has_load ? run_.stalled : "";
     else if (owes_load && !is_minimized && evidence.faults_fired > 0 &&
-             !director_of(world_).exposure().has_met_load(world_, faults_of(world_)))
+             !driver_of(world_).exposure().has_met_load(world_, faults_of(world_)))
       list_.raise(doubts::no_load, "no fault fired while the load ran", advice.short_load);
     if (evidence.faults_fired > 0 && evidence.checks_after_fault == 0)
       list_.raise(doubts::no_checks, "nothing was checked after a fault", advice.no_checks);
-    else if (plan_.is_fuzzed && director_of(world_).checks(world_) == 0)
+    else if (plan_.is_fuzzed && driver_of(world_).checks(world_) == 0)
       list_.raise(doubts::no_checks, "nothing was checked", advice.no_checks);
   }
 
@@ -119,7 +119,7 @@ class LoadObligations {
     }
   }
 
-  RunReview& run_;
+  ObligationCollector& run_;
   const Plan& plan_ = run_.plan;
   const World& world_ = run_.world;
   RunResult& result_ = run_.result;
@@ -128,7 +128,7 @@ class LoadObligations {
 
 }  // namespace
 
-void list_script_obligations(RunReview& run) {
+void list_script_obligations(ObligationCollector& run) {
   for (const Script& script : run.plan.scripts) {
     if (script.of_action || script.is_step || run.plan.is_minimized) continue;
     std::string previous;
@@ -143,6 +143,6 @@ void list_script_obligations(RunReview& run) {
   }
 }
 
-void list_load_obligations(RunReview& run) { LoadObligations(run).list(); }
+void list_load_obligations(ObligationCollector& run) { LoadObligations(run).list(); }
 
 }  // namespace orrery::sim

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/expectation_obligations.hpp"
 #include "sim/run/fault_obligations.hpp"
 #include "sim/run/load_obligations.hpp"
@@ -20,11 +20,11 @@ PassEvidence evidence_of_run(const Plan& plan, const World& world, const RunResu
   for (std::size_t i = 0; i < plan.faults.size(); ++i)
     if (breaks_something(plan.faults[i]))  // a rule for messages counts once, and only if it met one
       evidence.faults_fired += std::min(result.faults[i].fired, faults_of(world).actions()[i].fired);
-  if (evidence.faults_fired > 0) evidence.checks_after_fault = director_of(world).checks_after_fault(world);
+  if (evidence.faults_fired > 0) evidence.checks_after_fault = driver_of(world).checks_after_fault(world);
   return evidence;
 }
 
-void list_left_out(RunReview& run) {
+void list_left_out(ObligationCollector& run) {
   for (const Obligation& each : run.plan.left_out) {
     const DoubtSpec& doubt = topic_of(each.id) == topics::property ? doubts::property : doubts::fault;
     if (each.met > 0) continue;
@@ -36,13 +36,13 @@ void list_left_out(RunReview& run) {
 }
 
 /// What "generate" may leave out of another seed, unless this run has a count of its own for it.
-void list_kept_by_generate(RunReview& run) {
+void list_kept_by_generate(ObligationCollector& run) {
   for (const Obligation& each : run.plan.left_out)
     if (each.met > 0 && std::ranges::count(run.result.remarks.obligations, each.id, &Obligation::id) == 0)
       run.list.waive(each.id, each.met, "");
 }
 
-void list_obligations(RunReview run) {
+void list_obligations(ObligationCollector run) {
   list_left_out(run);
   list_script_obligations(run);
   list_service_obligations(run);
@@ -66,7 +66,7 @@ void waive_the_rest(Remarks& remarks, std::string_view why) {
 
 }  // namespace
 
-void review_run(const Plan& plan, const World& world, RunResult& result) {
+void collect_obligations(const Plan& plan, const World& world, RunResult& result) {
   Remarks& remarks = result.remarks;
   if (world.setup().parts.remark) world.setup().parts.remark(world, remarks);
   for (Doubt& each : std::exchange(remarks.doubts, {})) {  // of a system that does not count its obligations

@@ -11,6 +11,6 @@ namespace orrery::sim {
 
 /// Fills `result.remarks` with the obligations, the evidence and the warnings of a run that has ended. REQUIRES: the
 /// rest of `result` is complete.
-void review_run(const Plan& plan, const World& world, RunResult& result);
+void collect_obligations(const Plan& plan, const World& world, RunResult& result);
 
 }  // namespace orrery::sim

@@ -15,7 +15,7 @@
 
 #include "algorithms/process/assertion_names.hpp"
 #include "algorithms/spec/record_checker.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
 
@@ -32,7 +32,7 @@ bool is_unmet_liveness(const ClaimReport& claim) {
 
 class PropertyObligations {
  public:
-  explicit PropertyObligations(RunReview& run) : run_(run) {}
+  explicit PropertyObligations(ObligationCollector& run) : run_(run) {}
 
   void list() {
     list_unfinished_checks();
@@ -69,7 +69,7 @@ class PropertyObligations {
       list_.raise(doubts::liveness,
                   fmt::format("{} was still false when the run ended, before its time limit", open->info.name),
                   remedy_for_short_run(open->info.name));
-    else if (director_of(world_).early_end().needed_grace())
+    else if (driver_of(world_).early_end().needed_grace())
       result_.remarks.warnings.emplace_back(
           "the system recovered only in the grace period; if many seeds do, it is too slow");
   }
@@ -111,7 +111,7 @@ class PropertyObligations {
 
   [[nodiscard]] const ComparisonAtom* comparison_without_value(std::string_view property) const {
     for (std::size_t i = 0; i < plan_.written_claims.size(); ++i)
-      if (const auto& idle = director_of(world_).written()[i].without_value;
+      if (const auto& idle = driver_of(world_).written()[i].without_value;
           plan_.written_claims[i].id == property && !idle.empty())
         return idle.front();
     return nullptr;
@@ -236,7 +236,7 @@ class PropertyObligations {
     }
   }
 
-  RunReview& run_;
+  ObligationCollector& run_;
   const Plan& plan_ = run_.plan;
   const World& world_ = run_.world;
   const Faults& faults_ = faults_of(run_.world);
@@ -246,6 +246,6 @@ class PropertyObligations {
 
 }  // namespace
 
-void list_property_obligations(RunReview& run) { PropertyObligations(run).list(); }
+void list_property_obligations(ObligationCollector& run) { PropertyObligations(run).list(); }
 
 }  // namespace orrery::sim

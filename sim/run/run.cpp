@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/measure/workload_measures.hpp"
 #include "sim/plan/simulator_limit.hpp"
@@ -16,7 +16,7 @@
 #include "sim/run/result_of.hpp"
 #include "sim/run/run_driver.hpp"
 #include "sim/run/service_measurements.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -39,7 +39,7 @@ std::shared_ptr<const WorldSetup> setup_of(const Plan& plan, std::uint64_t seed,
 }
 
 /// Adds the claims that the scenario wrote itself to those of the system.
-void add_written_claims(const Plan& plan, const PlanDirector& director, std::vector<ClaimReport>& claims) {
+void add_written_claims(const Plan& plan, const ScenarioDriver& director, std::vector<ClaimReport>& claims) {
   for (std::size_t i = 0; i < plan.written_claims.size(); ++i) {
     const WrittenClaim& claim = plan.written_claims[i];
     claims.push_back({{claim.id, claim.claim_kind(), "written in the scenario", claim.within},
@@ -67,7 +67,7 @@ void fail_untaken_step(const Plan& plan, std::size_t steps_done, RunResult& resu
 World make_world(const Plan& plan, std::uint64_t seed, std::shared_ptr<const ChoiceSource> choices,
                  Observer* observer) {
   return World(setup_of(plan, seed, std::move(choices)),
-               std::make_unique<PlanDirector>(std::make_shared<const Plan>(plan)), observer);
+               std::make_unique<ScenarioDriver>(std::make_shared<const Plan>(plan)), observer);
 }
 
 RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const RunLimits& limits, const Drive& drive) {
@@ -83,7 +83,7 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
   std::optional<World> made;
   try {
     made.emplace(setup_of(plan, seed, drive.choices, false, drive.scheduler),
-                 std::make_unique<PlanDirector>(shared, drive.scheduler == nullptr), observer);
+                 std::make_unique<ScenarioDriver>(shared, drive.scheduler == nullptr), observer);
     World& world = *made;
     RunDriver driver(shared, drive.scheduler);
     const RunEnding ending = driver.drive(world, plan.duration, limits);
@@ -104,7 +104,7 @@ RunResult run(const Plan& plan, std::uint64_t seed, Observer* observer, const Ru
   } catch (const EnsureFailure& failure) {
     result.outcome = is_simulator_limit(failure.what()) ? RunOutcome::hang : RunOutcome::crash;
     result.failure = failure.what();
-    whereabouts->doing = Whereabouts::Doing::nothing;
+    crash_context->doing = CrashContext::Doing::nothing;
     if (made) result.failure += fmt::format(" at {}, event {}", print_duration(made->now()), made->events());
   }
   if (!made) return result;  // a crash at the very first boot: there is no world to report on
@@ -124,7 +124,7 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
   for (ClaimReport& claim : result.claims)  // that it was true before the last fault is no pass
     if (claim.info.kind == ClaimKind::eventually && contains(plan.system->main_claims, claim.info.name))
       claim.holds = claim.came_true;
-  add_written_claims(plan, director_of(world), result.claims);
+  add_written_claims(plan, driver_of(world), result.claims);
   for (std::size_t i = 0; i < plan.faults.size(); ++i) {
     const Action& action = plan.faults[i];
     // A step says itself when it can't be taken; that no message was in flight for it is no reason.
@@ -154,7 +154,7 @@ RunResult result_of(const Plan& plan, const World& world, RunResult ending) {
   result.expectations = judge_expectations(plan, result, Evaluator(world, plan, faults.state()));
   result.as_expected = std::all_of(result.expectations.begin(), result.expectations.end(),
                                    [](const ExpectationReport& each) { return each.ok; });
-  review_run(plan, world, result);
+  collect_obligations(plan, world, result);
   return result;
 }
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <vector>
 
-#include "sim/faults/services.hpp"
+#include "sim/driver/services.hpp"
 #include "sim/measure/outages.hpp"
 #include "sim/measure/statistic_names.hpp"
 #include "sim/measure/workload_measures.hpp"

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::sim {
@@ -31,7 +31,7 @@ std::string_view remedy_for(const ServiceReport& service) {
 
 class ServiceObligations {
  public:
-  explicit ServiceObligations(RunReview& run) : run_(run) {}
+  explicit ServiceObligations(ObligationCollector& run) : run_(run) {}
 
   void list(const ServiceReport& service) {
     const auto found =
@@ -55,7 +55,7 @@ class ServiceObligations {
     if (service.has_own_condition && (service.requests == 0 || !property.holds)) return;
     if (!service.has_own_condition) property.checks = service.requests;
     const State state = service.recovery.state;
-    const bool is_unharmed = state == State::too_few_samples && !director_of(run_.world).recovery().have_faults_begun();
+    const bool is_unharmed = state == State::too_few_samples && !driver_of(run_.world).recovery().have_faults_begun();
     std::string id = obligation_id(topics::property, service.property);
     if (service.requests > 0 && (state == State::recovered || is_unharmed))
       return run_.list.waive(std::move(id), 1, "");
@@ -71,14 +71,14 @@ class ServiceObligations {
     run_.list.count(std::move(id), 0, doubts::never_came_true, std::move(reason), remedy_for(service));
   }
 
-  RunReview& run_;
+  ObligationCollector& run_;
   const Plan& plan_ = run_.plan;
 };
 
 }  // namespace
 
-void list_service_obligations(RunReview& run) {
-  for (const ServiceReport& service : director_of(run.world).recovery().reports(run.world, faults_of(run.world)))
+void list_service_obligations(ObligationCollector& run) {
+  for (const ServiceReport& service : driver_of(run.world).recovery().reports(run.world, faults_of(run.world)))
     ServiceObligations(run).list(service);
 }
 

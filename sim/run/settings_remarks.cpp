@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/faults/exposure.hpp"
+#include "sim/driver/exposure.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -19,7 +19,7 @@ bool violates_liveness(const RunResult& result) {
          });
 }
 
-bool is_about_progress(const RunReview& run, const Obligation& obligation) {
+bool is_about_progress(const ObligationCollector& run, const Obligation& obligation) {
   if (obligation.doubt.name == doubts::liveness.name) return true;
   const LoadCounts load = load_so_far(run.world);
   if (obligation.id == doubts::no_load.name) return load.attempted > 0 && load.succeeded == 0;
@@ -31,7 +31,7 @@ bool is_about_progress(const RunReview& run, const Obligation& obligation) {
 }
 
 /// The doubt under which reports list this one: the last in its chain of open causes, or the lowest ID of a cycle.
-Obligation& headline_of(RunReview& run, Obligation& obligation) {
+Obligation& headline_of(ObligationCollector& run, Obligation& obligation) {
   std::vector<Obligation*> chain{&obligation};
   while (run.list.is_open(chain.back()->cause)) {
     Obligation& cause = *std::ranges::find(run.result.remarks.obligations, chain.back()->cause, &Obligation::id);
@@ -43,7 +43,7 @@ Obligation& headline_of(RunReview& run, Obligation& obligation) {
 }
 
 /// If no fault fired, the settings are the first thing to look at.
-void add_to_doubt(const RunReview& run, Doubt& doubt) {
+void add_to_doubt(const ObligationCollector& run, Doubt& doubt) {
   std::span<const std::string> settings = run.plan.unsuitable_settings;
   if (run.result.remarks.evidence.faults_fired == 0) {
     doubt.reason = fmt::format("{}; {}", settings.front(), doubt.reason);
@@ -56,7 +56,7 @@ void add_to_doubt(const RunReview& run, Doubt& doubt) {
 
 /// Whether operations fail although the system has started and no fault has fired, or else most of them fail. A
 /// campaign asks only the latter: among its many seeds, some lose an operation by chance.
-bool operations_fail(const RunReview& run) {
+bool operations_fail(const ObligationCollector& run) {
   Duration first_fault = Duration::max();
   for (const FaultReport& fault : run.result.faults)
     first_fault = std::min(first_fault, fault.started.value_or(first_fault));
@@ -79,13 +79,13 @@ bool operations_fail(const RunReview& run) {
 }
 
 /// Then the scenario has said how much may fail. Limits on several runs are checked only after the last.
-bool meets_own_limits(const RunReview& run) {
+bool meets_own_limits(const ObligationCollector& run) {
   return !run.plan.expect.statistics.empty() && run.result.as_expected && run.plan.runs == 1;
 }
 
 }  // namespace
 
-void name_unsuitable_settings(RunReview& run) {
+void name_unsuitable_settings(ObligationCollector& run) {
   const std::vector<std::string>& settings = run.plan.unsuitable_settings;
   Remarks& remarks = run.result.remarks;
   if (settings.empty() || !run.plan.mutants.empty() || run.result.cut_short) return;

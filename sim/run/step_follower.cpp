@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/explain.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/timer_words.hpp"
+#include "sim/scripting/explain.hpp"
 #include "sim/world/event_text.hpp"
 #include "sim/world/pending_events.hpp"
 
@@ -103,7 +103,7 @@ StepFollower::Progress StepFollower::wait_for_time(World& world, Duration end) {
   if (!plan_->steps_only) return pass_time(world, deadline_, end);
   if (world.now() >= deadline_) return Progress::done;
   if (deadline_ > end) return Progress::over;
-  world.step(world.schedule_fault(deadline_, PlanDirector::watch_step(next_)));
+  world.step(world.schedule_fault(deadline_, ScenarioDriver::watch_step(next_)));
   return Progress::event;
 }
 
@@ -117,14 +117,14 @@ Duration StepFollower::draw(const World& world, const Site& site, const Spread& 
 StepFollower::Progress StepFollower::begin(World& world) {
   if (!present().when) return Progress::done;
   deadline_ = present().within ? world.now() + *present().within : Duration::max();
-  world.step(world.schedule_fault(world.now(), PlanDirector::watch_step(next_)));
+  world.step(world.schedule_fault(world.now(), ScenarioDriver::watch_step(next_)));
   phase_ = Phase::wait;
   return Progress::event;
 }
 
 StepFollower::Progress StepFollower::wait(World& world, Duration end) {
   if (!present().when) return Progress::done;
-  if (director_of(world).watched_came_true()) return Progress::done;
+  if (driver_of(world).watched_came_true()) return Progress::done;
   if (plan_->steps_only)
     return fail(world, "its condition is false, and with \"pace\": \"steps\" nothing happens between steps");
   if (world.step_until(std::min(deadline_, end))) return Progress::event;
@@ -157,7 +157,7 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
                         (step.kind == Step::Kind::settle && step.condition) ||
                         (step.kind == Step::Kind::run && plan_->steps_only);
     if (begins) {
-      world.step(world.schedule_fault(world.now(), PlanDirector::take_step(next_)));
+      world.step(world.schedule_fault(world.now(), ScenarioDriver::take_step(next_)));
       return Progress::event;
     }
   }
@@ -244,7 +244,7 @@ void StepFollower::take_chosen(World& world) {
 StepFollower::Progress StepFollower::perform_settle(World& world) {
   const Step& step = present();
   const Faults& faults = faults_of(world);
-  if (step.condition && director_of(world).watched_came_true()) return Progress::done;
+  if (step.condition && driver_of(world).watched_came_true()) return Progress::done;
   const std::vector<bool> meant = set_of(world, nodes_meant(world, *plan_, step.nodes));
   const Evaluator evaluator(world, *plan_, faults.state());
   const auto next = next_to_settle(

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/evaluate.hpp"
 #include "sim/plan/plan.hpp"
+#include "sim/scripting/evaluate.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {

@@ -135,7 +135,7 @@ class BranchingSearch {
       }
     } catch (const EnsureFailure&) {  // the failure that is being recorded
     }
-    whereabouts->doing = Whereabouts::Doing::nothing;
+    crash_context->doing = CrashContext::Doing::nothing;
     return std::move(recorder.acts());
   }
 

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/ensure.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/fault_kinds.hpp"
 #include "sim/run/run.hpp"
@@ -260,7 +260,7 @@ class FailingRun {
       if (!comes_anyway(step) || (step.kind != Step::Kind::run && begun == i)) continue;
       move(mix(number, i) % (2 * events_ / plan_->steps.size() + 2));
       if (world.stopped()) return;
-      world.step(world.schedule_fault(world.now(), PlanDirector::take_step(i)));
+      world.step(world.schedule_fault(world.now(), ScenarioDriver::take_step(i)));
       if (step.kind != Step::Kind::run) continue;
       world.run_until(world.now() + step.span);
       if (!world.stopped()) world.settle_claims();

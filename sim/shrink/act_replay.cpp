@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/explore/acts.hpp"
-#include "sim/faults/plan_director.hpp"
 #include "sim/shrink/grouped_acts.hpp"
 #include "sim/world/pending_events.hpp"
 
@@ -286,7 +286,7 @@ void ActReplay::perform(const Act& act, std::span<const EventId> events) {
       world_.invoke(act.move.node, act.command, Duration(0), {act.move.which});
       return;
     case ActKind::action:
-      return world_.step(world_.schedule_fault(world_.now(), PlanDirector::take_step(act.move.what)));
+      return world_.step(world_.schedule_fault(world_.now(), ScenarioDriver::take_step(act.move.what)));
     case ActKind::settle:
       return settle(act);
     case ActKind::wait:
@@ -305,7 +305,7 @@ void ActReplay::take_choices_from_acts() {
 
 /// As in a scenario, the jump is an event, at which the director checks the properties that the scenario defines.
 void ActReplay::jump_to(Duration time) {
-  if (world_.director() != nullptr) return world_.step(world_.schedule_fault(time, PlanDirector::watch_step(0)));
+  if (world_.director() != nullptr) return world_.step(world_.schedule_fault(time, ScenarioDriver::watch_step(0)));
   world_.skip_to(time);
   ++step_events_;
 }

@@ -90,7 +90,7 @@ class BinaryFields final : public Visitor {
 
 }  // namespace
 
-std::vector<TraceRecord> records_of_death(const sim::Whereabouts& at, std::string_view how) {
+std::vector<TraceRecord> records_of_death(const sim::CrashContext& at, std::string_view how) {
   const NodeId node = at.kind == EventKind::fault ? no_node : at.node;
   return {{at.event, at.now.count(), index_of(node), {}, ClaimViolated{"crash", as_utf8(how)}},
           {at.event, at.now.count(), {}, {}, RunEnded{}}};

@@ -22,8 +22,8 @@
 #include "sim/trace/json_text.hpp"
 #include "sim/trace/record.hpp"
 #include "sim/trace/vector_clocks.hpp"
+#include "sim/world/crash_context.hpp"
 #include "sim/world/observer.hpp"
-#include "sim/world/whereabouts.hpp"
 
 namespace orrery::trace {
 
@@ -42,7 +42,7 @@ struct Reach {
 };
 
 /// The final records of a run whose process died; `how` is the cause.
-[[nodiscard]] std::vector<TraceRecord> records_of_death(const sim::Whereabouts& at, std::string_view how);
+[[nodiscard]] std::vector<TraceRecord> records_of_death(const sim::CrashContext& at, std::string_view how);
 
 class Recorder : public sim::Observer {
  public:

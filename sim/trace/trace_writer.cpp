@@ -12,7 +12,7 @@ namespace orrery::trace {
 namespace {
 
 /// A line of the trace for each one that was printed.
-std::vector<std::string> output_lines(const sim::Whereabouts& at, std::string_view output) {
+std::vector<std::string> output_lines(const sim::CrashContext& at, std::string_view output) {
   std::vector<std::string> lines;
   while (!output.empty()) {
     const std::size_t end = std::min(output.find('\n'), output.size());
@@ -27,7 +27,7 @@ std::vector<std::string> output_lines(const sim::Whereabouts& at, std::string_vi
 
 }  // namespace
 
-std::vector<std::string> lines_of_death(const sim::Whereabouts& at, std::string_view output, std::string_view how) {
+std::vector<std::string> lines_of_death(const sim::CrashContext& at, std::string_view output, std::string_view how) {
   std::vector<std::string> lines = output_lines(at, output);
   RecordLines text;
   for (const TraceRecord& record : records_of_death(at, how)) lines.emplace_back(text.line_of(record));

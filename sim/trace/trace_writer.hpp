@@ -11,12 +11,12 @@
 #include "sim/trace/record_lines.hpp"
 #include "sim/trace/recorder.hpp"
 #include "sim/trace/run_header.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 
 namespace orrery::trace {
 
 /// The last lines of a run that ended with its process: what was written in its last event, and what ended it.
-[[nodiscard]] std::vector<std::string> lines_of_death(const sim::Whereabouts& at, std::string_view output,
+[[nodiscard]] std::vector<std::string> lines_of_death(const sim::CrashContext& at, std::string_view output,
                                                       std::string_view how);
 
 class TraceWriter final : public Recorder {
@@ -38,7 +38,7 @@ class TraceWriter final : public Recorder {
 
   LineSink write_;
   Hear hear_;
-  sim::Whereabouts heard_at_;  // the event during which whatever is heard was written
+  sim::CrashContext heard_at_;  // the event during which whatever is heard was written
   RecordLines lines_;
 };
 

@@ -8,8 +8,8 @@
 
 #include "algorithms/process/exploring.hpp"
 #include "algorithms/process/precedence.hpp"
+#include "sim/world/crash_context.hpp"
 #include "sim/world/event_text.hpp"
-#include "sim/world/whereabouts.hpp"
 
 namespace orrery::sim {
 
@@ -35,18 +35,18 @@ Checkers::Checkers(const WorldSetup& setup) : setup_(&setup) {
 // --- Invariants
 
 void Checkers::check(const PartContext& context, const orrery::Step& step) {
-  whereabouts->doing = Whereabouts::Doing::judging;
+  crash_context->doing = CrashContext::Doing::judging;
   const Checker* worst = nullptr;
   std::uint32_t index = 0;
   for (Cow<Checker>& shared : checkers_) {
-    whereabouts->judge = index++;
+    crash_context->judge = index++;
     try {
       if (!shared->judge->concerns(step)) continue;
       Checker& own = shared.write();
       own.judge->judge(step, own.verdicts);
     } catch (const EnsureFailure& failure) {
       if (worst != nullptr) report_violation(context, *worst);
-      throw HandlerFailure(failure, event_text(*setup_, *whereabouts) + ", " + judging_text(shared->judge->claims()));
+      throw HandlerFailure(failure, event_text(*setup_, *crash_context) + ", " + judging_text(shared->judge->claims()));
     }
     if (shared->verdicts.broken()) [[unlikely]]
       if (worst == nullptr || takes_precedence(shared->violated(), worst->violated())) worst = &*shared;
@@ -84,10 +84,10 @@ void Checkers::check_deadlines(const PartContext& context, const WorldView& worl
 
 void Checkers::on_deadline_expired(const PartContext& context, const WorldView& world, Liveness& liveness) {
   const Judge& judge = *checkers_[liveness.checker]->judge;
-  whereabouts->judge = liveness.checker;
-  whereabouts->doing = Whereabouts::Doing::judging;
+  crash_context->judge = liveness.checker;
+  crash_context->doing = CrashContext::Doing::judging;
   const std::string why = judge.why_not(liveness.property, world, context.now);
-  whereabouts->doing = Whereabouts::Doing::nothing;
+  crash_context->doing = CrashContext::Doing::nothing;
   const std::string_view name = judge.claims()[liveness.property].name;
   std::string evidence = fmt::format("not true within {} after {}{}{}", print_duration(liveness.within),
                                      print_duration(liveness.progress.since()), why.empty() ? "" : ": ", why);

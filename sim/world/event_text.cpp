@@ -84,7 +84,7 @@ std::string event_text(const WorldSetup& setup, const PendingEvent& event) {
                   event.message != nullptr ? &event.message->type() : nullptr);
 }
 
-std::string event_text(const WorldSetup& setup, const Whereabouts& at) {
+std::string event_text(const WorldSetup& setup, const CrashContext& at) {
   return words_of(setup, at.kind, at.node, at.from, at.argument, at.message);
 }
 

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "algorithms/process/ensure.hpp"
+#include "sim/world/crash_context.hpp"
 #include "sim/world/event.hpp"
-#include "sim/world/whereabouts.hpp"
 #include "sim/world/world_setup.hpp"
 
 namespace orrery::sim {
@@ -38,7 +38,7 @@ class HandlerFailure final : public EnsureFailure {
 /// The same of an event in waiting.
 [[nodiscard]] std::string event_text(const WorldSetup& setup, const PendingEvent& event);
 /// The same of the event that a process was at.
-[[nodiscard]] std::string event_text(const WorldSetup& setup, const Whereabouts& at);
+[[nodiscard]] std::string event_text(const WorldSetup& setup, const CrashContext& at);
 /// `judging lock.one_holder`: the claims of one judge, the first of many.
 [[nodiscard]] std::string judging_text(std::span<const ClaimInfo> claims);
 

@@ -7,27 +7,27 @@
 #include <string>
 
 #include "algorithms/process/ensure.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 
 namespace orrery::sim {
 
 [[nodiscard]] inline bool is_at_fatal_milestone() {
-  return whereabouts->fatal_milestone != 0 && whereabouts->milestones == whereabouts->fatal_milestone;
+  return crash_context->fatal_milestone != 0 && crash_context->milestones == crash_context->fatal_milestone;
 }
 
 /// Throws EnsureFailure at the fatal one.
 inline void pass_milestone() {
-  if (++whereabouts->milestones == whereabouts->fatal_milestone) [[unlikely]]
+  if (++crash_context->milestones == crash_context->fatal_milestone) [[unlikely]]
     throw EnsureFailure(std::string("the process would end here"));
 }
 
 /// Remembers the count, so that work can be repeated with the same milestones.
 class MilestoneMark {
  public:
-  void rewind() const { whereabouts->milestones = count_; }
+  void rewind() const { crash_context->milestones = count_; }
 
  private:
-  std::uint64_t count_ = whereabouts->milestones;
+  std::uint64_t count_ = crash_context->milestones;
 };
 
 }  // namespace orrery::sim

@@ -3,9 +3,9 @@
 
 #include <variant>
 
+#include "sim/world/crash_context.hpp"
 #include "sim/world/event_text.hpp"
 #include "sim/world/node_picker.hpp"
-#include "sim/world/whereabouts.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -110,7 +110,7 @@ inline orrery::Step World::step_of(const Node& node, const Event& event, const A
 /// Completes `step` with the effects, and with whether the observable state has changed.
 inline void World::run_handler(const PartContext& parts, Node& node, const Event& event, orrery::Step& step,
                                const std::optional<Lsn>& checkpoint) {
-  whereabouts->begin(events_, now_, event);
+  crash_context->begin(events_, now_, event);
   const Inputs& inputs = step.inputs;
   Lsn appended = inputs.appended;
   NodePicker picker(parts, *setup_, node, event.kind == EventKind::start && node.boot == 1);
@@ -131,7 +131,7 @@ inline void World::run_handler(const PartContext& parts, Node& node, const Event
   } catch (const EnsureFailure& failure) {
     throw HandlerFailure(failure, *setup_, event);
   }
-  whereabouts->has_read_clock |= picker.has_read_clock;
+  crash_context->has_read_clock |= picker.has_read_clock;
   step.face_changed = process.show(node.face);
   step.effects = scratch_->effects;
   if (observer() != nullptr) report_observations(*observer(), *this, step);
@@ -141,7 +141,7 @@ inline void World::run_handler(const PartContext& parts, Node& node, const Event
 /// effects that need a sync share one.
 inline void World::apply_effects(const PartContext& parts, Node& node, const Event& event) try {
   constexpr std::string_view disk_is_full = "the disk is full";
-  whereabouts->doing = Whereabouts::Doing::handling;
+  crash_context->doing = CrashContext::Doing::handling;
   if (!node.held.empty())
     node.release_sends([&](const HeldSend& held) { transport_.send(parts, node, held.to, held.message); });
   std::optional<Lsn> sync_upto;
@@ -191,7 +191,7 @@ inline void World::apply_effects(const PartContext& parts, Node& node, const Eve
 }
 
 inline void World::end_event(Director::Happening happening) {
-  whereabouts->doing = Whereabouts::Doing::nothing;
+  crash_context->doing = CrashContext::Doing::nothing;
   if (*director_) tell_director(happening);
   if (checkers_.has_open_deadlines()) checkers_.check_deadlines(context(), *this);
 }
@@ -370,11 +370,11 @@ void World::finish_operation(Node& client, const Finish& finish) {
 void World::check_cluster(NodeId id) {
   const Node& node = nodes_[id];
   if (!node.process) return;
-  whereabouts->begin(events_, now_, {.kind = EventKind::fault, .node = id});
+  crash_context->begin(events_, now_, {.kind = EventKind::fault, .node = id});
   checkers_.check(
       context(),
       {EventKind::fault, id, events_, now_, no_node, nullptr, *node.process, node.face, node.face, false, {}, *this});
-  whereabouts->doing = Whereabouts::Doing::nothing;
+  crash_context->doing = CrashContext::Doing::nothing;
 }
 
 void World::set_quiet_since(Duration since, bool beside) {

@@ -178,8 +178,8 @@ class Includes(unittest.TestCase):
         ("tools/render/events", "tools/render/diagrams/scene", False),
         *((f"tools/render/diagrams/{lister}", f"tools/render/diagrams{painter}", False) for lister in ("views", "scene")
           for painter in ("", "/output", "/layout", "/lanes", "/state", "/charts", "/graphs")),
-        ("tools/engine/campaign", "tools/engine/executor", True),
-        ("tools/engine/executor", "tools/engine/campaign", False),
+        ("tools/engine/fuzz", "tools/engine/executor", True),
+        ("tools/engine/executor", "tools/engine/fuzz", False),
         ("tools/intercept/linux/net", "tools/intercept/linux/fs", True),
         ("tools/intercept/nodes", "tools/intercept/linux/net", True),
         ("tools/intercept/nodes", "tools/engine/executor", False),

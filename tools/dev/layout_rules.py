@@ -15,7 +15,8 @@ _RAFT, _STORE = "algorithms/raft", "algorithms/store"
 _FAILOVER, _MEMBERSHIP = "algorithms/failover", "algorithms/membership"
 _ISOLATION, _TRANSACTIONS = "algorithms/isolation", "algorithms/transactions"
 _WORLD, _LANGUAGE, _PLAN, _MEASURE = "sim/world", "sim/language", "sim/plan", "sim/measure"
-_FAULTS, _RUN, _SCENARIO = "sim/faults", "sim/run", "sim/scenario"
+_SCRIPTING, _FAULTS, _DRIVER = "sim/scripting", "sim/faults", "sim/driver"
+_RUN, _SCENARIO = "sim/run", "sim/scenario"
 
 # Unit -> the other units it may include. A unit stands below all that it names: no edge runs backwards.
 MAY_INCLUDE: dict[str, set[str]] = {
@@ -46,14 +47,16 @@ MAY_INCLUDE: dict[str, set[str]] = {
     _LANGUAGE: {_PROCESS},
     _PLAN: {_PROCESS, _LANGUAGE, _WORLD},
     _MEASURE: {_PROCESS, _LANGUAGE, _PLAN, _WORLD},
-    _FAULTS: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE},
-    _RUN: {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _FAULTS},
-    "sim/search": {_PROCESS, _PLAN, _WORLD, _MEASURE, _FAULTS, _RUN, "sim/explore", "sim/shrink"},
-    "sim/shrink": {_PROCESS, _PLAN, _WORLD, _FAULTS, "sim/explore"},
+    _SCRIPTING: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE},
+    _FAULTS: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _SCRIPTING},
+    _DRIVER: {_PROCESS, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _SCRIPTING, _FAULTS},
+    _RUN: {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _SCRIPTING, _FAULTS, _DRIVER},
+    "sim/search": {_PROCESS, _PLAN, _WORLD, _MEASURE, _SCRIPTING, _FAULTS, _DRIVER, _RUN, "sim/explore", "sim/shrink"},
+    "sim/shrink": {_PROCESS, _PLAN, _WORLD, _SCRIPTING, _FAULTS, _DRIVER, "sim/explore"},
     "sim/explore": {_PROCESS, _WORLD},
     _SCENARIO: {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN},
     "sim/trace": {_PROCESS, _SPEC, _LANGUAGE, _PLAN, _WORLD, _MEASURE, _RUN, _SCENARIO},
-    "sim": {_WORLD, _FAULTS, _RUN},  # the front doors
+    "sim": {_WORLD, _SCRIPTING, _DRIVER, _RUN},  # the front doors
     "tests": EVERYTHING,
 }
 
@@ -77,7 +80,7 @@ COMPONENTS = {
                          "diagrams/output", "diagrams/layout", "diagrams/lanes", "diagrams/state", "diagrams/charts",
                          "diagrams/graphs", "diagrams", "exports", "html")),
     "engine": Component("runs, verdicts; fuzzing, shrinking, model checking", ("base", "render"),
-                        ("executor", "verdict", "campaign", "run", "shrink", "replay", "explore", "fuzz")),
+                        ("executor", "signature", "verdict", "run", "shrink", "replay", "explore", "fuzz")),
     "report": Component("results as text, JSON, JUnit and diagrams", ("base", "render", "engine"),
                         ("verdict", "results", "runs", "fuzz", "diagrams", "why", "explore")),
     "sdk": Component("the installed library; C++ tests", ("base", "render", "engine", "report"),

@@ -9,7 +9,7 @@
 namespace orrery::failover {
 
 void Audit::follow_journal(bool syncs) {
-  Trail& own = trail_;
+  AuditState& own = audit_state_;
   const bool boots = step.kind == EventKind::start;
   if (boots) {
     const Lsn found = step.world.truly_durable(step.node);
@@ -52,16 +52,16 @@ void Audit::follow_journal(bool syncs) {
 }
 
 void Audit::tick(Duration span) {
-  const bool steady = trail_.clock.tick(step.now, span);
-  if (!trail_.doubt) return;
-  Trail::Doubt doubt = *std::exchange(trail_.doubt, std::nullopt);
+  const bool steady = audit_state_.clock.tick(step.now, span);
+  if (!audit_state_.doubt) return;
+  AuditState::Doubt doubt = *std::exchange(audit_state_.doubt, std::nullopt);
   verdicts_.check(doubt.rule, !steady, step.node, [&] { return std::move(doubt.evidence); });
 }
 
 void Audit::fall(Rule rule, bool timed, std::string_view evidence, const std::vector<std::string>& values) {
   // The disk may have been wiped while the process was running.
-  if (step.world.truly_durable(step.node) < trail_.durable) trail_.honest = false;
-  if (!std::exchange(trail_.followed, false) || !trail_.honest) return;
+  if (step.world.truly_durable(step.node) < audit_state_.durable) audit_state_.honest = false;
+  if (!std::exchange(audit_state_.followed, false) || !audit_state_.honest) return;
   std::string text = shown(step.node) + " ";
   for (const std::string& value : values) {
     const std::size_t gap = evidence.find("{}");
@@ -71,7 +71,7 @@ void Audit::fall(Rule rule, bool timed, std::string_view evidence, const std::ve
   }
   text.append(evidence);
   if (timed)
-    trail_.doubt = {rule, {"at " + shown(step.now) + ": " + text, {.events = {step.event}}}};
+    audit_state_.doubt = {rule, {"at " + shown(step.now) + ": " + text, {.events = {step.event}}}};
   else
     verdicts_.check(rule, false, step.node, [&] { return std::move(text); });
 }

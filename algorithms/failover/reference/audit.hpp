@@ -49,7 +49,7 @@ class SeenClock {
 };
 
 /// What is tracked for every kind of process.
-struct Trail {
+struct AuditState {
   Chunked<Message> journal;  ///< starts with the record of LSN 1
   Lsn survived{};            ///< the end of the log at the last boot
   Lsn durable{};
@@ -68,22 +68,26 @@ struct Trail {
 /// The conformance check of one step. Evidence is a format string in which each {} is replaced by the next value.
 class Audit {
  public:
-  Audit(const Config& of, const Step& at, Trail& trail, Verdicts& verdicts)
-      : config(of), options(of.options_of(at.node)), step(at), trail_(trail), verdicts_(verdicts) {}
+  Audit(const Config& of, const Step& at, AuditState& audit_state, Verdicts& verdicts)
+      : config(of), options(of.options_of(at.node)), step(at), audit_state_(audit_state), verdicts_(verdicts) {}
 
   /// Appends the step's records to the tracked log. `syncs`: the process is responsible for syncing them.
   void follow_journal(bool syncs);
   /// As SeenClock::tick().
   void tick(Duration span);
   /// Stops checking the process until it boots again.
-  void lose_track() { trail_.followed = false; }
-  [[nodiscard]] bool follows() const { return trail_.followed; }
-  [[nodiscard]] const Trail& trail() const { return trail_; }
+  void lose_track() { audit_state_.followed = false; }
+  [[nodiscard]] bool follows() const { return audit_state_.followed; }
+  [[nodiscard]] const AuditState& audit_state() const { return audit_state_; }
   /// Whether `span` has passed since then, by the process's clock.
-  [[nodiscard]] Truth passed(Duration span, Duration since) const { return trail_.clock.passed(span, since, step.now); }
+  [[nodiscard]] Truth passed(Duration span, Duration since) const {
+    return audit_state_.clock.passed(span, since, step.now);
+  }
 
   /// Whether the process may have overdue timers because it was just paused or is running late.
-  [[nodiscard]] bool is_behind() const { return trail_.disturbed == step.now || step.world.timer_is_late(step.node); }
+  [[nodiscard]] bool is_behind() const {
+    return audit_state_.disturbed == step.now || step.world.timer_is_late(step.node);
+  }
 
   /// Counts a check of the rule, and reports a violation if `holds` is false. Returns `holds`.
   template <class... Values>
@@ -126,7 +130,7 @@ class Audit {
   [[nodiscard]] static std::string shown(Duration span);
   [[nodiscard]] std::string shown(const ShardConfig& shard) const;
 
-  Trail& trail_;
+  AuditState& audit_state_;
   Verdicts& verdicts_;
 };
 

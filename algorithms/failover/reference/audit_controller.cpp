@@ -12,8 +12,9 @@ void ControllerAudit::judge(Audit& audit) {
   if (audit.step.kind == EventKind::start) {
     *this = {};
     ports_.resize(audit.config.shard_of.size());
-    for (std::size_t i = 0; i < audit.trail().survived.value; ++i)
-      if (const auto* closed = audit.trail().journal[i].as<PortClosed>()) ports_[closed->of.value] = closed->epoch;
+    for (std::size_t i = 0; i < audit.audit_state().survived.value; ++i)
+      if (const auto* closed = audit.audit_state().journal[i].as<PortClosed>())
+        ports_[closed->of.value] = closed->epoch;
   }
   if (const auto* outgoing = delivered<Outgoing>(audit.step))
     judge_passing(audit, *outgoing);

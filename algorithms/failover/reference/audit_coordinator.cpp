@@ -168,7 +168,7 @@ void MonitorAudit::hear_as_coordinator(Audit& audit, Watch& watch) const {
   if (const auto* lease = delivered<LeaseLeft>(step);
       lease != nullptr && lease->shard == shard && lease->epoch == attempt.epoch)
     standing.leases.push_back({step.from, lease->left, step.now});
-  const bool on_disk = step.kind == EventKind::durable && standing.awaited <= audit.trail().durable;
+  const bool on_disk = step.kind == EventKind::durable && standing.awaited <= audit.audit_state().durable;
   if (!attempt.elected) {
     if (const auto* vote = delivered<Vote>(step);
         vote != nullptr && vote->shard == shard && vote->epoch == attempt.epoch) {

@@ -53,10 +53,10 @@ void MonitorAudit::judge(Audit& audit, const std::vector<Cow<MonitorAudit>>& all
 
 void MonitorAudit::boot(Audit& audit) {
   const Config& config = audit.config;
-  const Trail& trail = audit.trail();
+  const AuditState& audit_state = audit.audit_state();
   const Duration now = audit.step.now;
-  lost_disk_ = lost_disk_ || trail.survived == Lsn{};
-  voteless_ = config.log == nullptr && trail.survived == Lsn{};
+  lost_disk_ = lost_disk_ || audit_state.survived == Lsn{};
+  voteless_ = config.log == nullptr && audit_state.survived == Lsn{};
   signs_.assign(config.shard_of.size(), {{}, now});
   looked_ = now;
   log_ = {};
@@ -68,10 +68,10 @@ void MonitorAudit::boot(Audit& audit) {
     watch.seen = watch.first_unfit = now;
     watch.served = {now, now};
     watch.reports.resize(config.cast.monitors.size());
-    if (config.log == nullptr && trail.survived > Lsn{1}) watch.voted = watch.spared = now;
+    if (config.log == nullptr && audit_state.survived > Lsn{1}) watch.voted = watch.spared = now;
   }
-  for (std::size_t i = 0; i < trail.survived.value; ++i) {
-    const Message& record = trail.journal[i];
+  for (std::size_t i = 0; i < audit_state.survived.value; ++i) {
+    const Message& record = audit_state.journal[i];
     keep_ruling(config, record);
     if (const auto* label = record.as<DiskLabel>()) voteless_ = !label->whole;
     const auto* promise = record.as<Promised>();
@@ -361,7 +361,7 @@ void MonitorAudit::judge_duties(Audit& audit, const Message& reply, const Sent& 
   if (sent.ticks)
     audit.expect(Rule::vacancy_told, sent.hellos + 1 >= config.cast.monitors.size(),
                  "sends its periodic status message (Hello) to the wrong number of monitors, {}", sent.hellos);
-  else if (const Duration last = std::max(audit.trail().clock.ticked(), audit.trail().disturbed);
+  else if (const Duration last = std::max(audit.audit_state().clock.ticked(), audit.audit_state().disturbed);
            step.now - last > 10 * audit.options.heartbeat)
     audit.expect(Rule::timers_set, audit.is_behind(),
                  "has set no timer for its next periodic status message (Hello) since {}", last);
@@ -425,7 +425,7 @@ Truth MonitorAudit::lives(const Audit& audit, NodeId node) const {
   const Duration patience = audit.options.suspect_after;
   const Duration heard = signs_[node.value].heard;
   if (audit.passed(patience, heard) == Truth::no) return Truth::yes;
-  return audit.trail().clock.passed(patience, heard, looked_) == Truth::yes ? Truth::no : Truth::perhaps;
+  return audit.audit_state().clock.passed(patience, heard, looked_) == Truth::yes ? Truth::no : Truth::perhaps;
 }
 
 /// A shard is vacant if its primary is silent, or alive but not serving. A primary that is still taking over gets one

@@ -60,7 +60,7 @@ void NodeAudit::judge(Audit& audit) {
   if (step.kind == EventKind::start) boot(audit, deeds, duties);
   if (step.kind == EventKind::deliver) hear(audit, duties);
   if (step.kind == EventKind::durable) {
-    while (node_.durable < node_.last() && lsns_[node_.durable.value] <= audit.trail().durable) ++node_.durable;
+    while (node_.durable < node_.last() && lsns_[node_.durable.value] <= audit.audit_state().durable) ++node_.durable;
     duties.settles = true;
   }
   // We cannot see which timer fired. One that has no other effect may have completed a promotion.
@@ -68,7 +68,7 @@ void NodeAudit::judge(Audit& audit) {
   judge_epoch(audit, deeds, before);
   if (duties.leads) {
     judge_entries(audit, std::array{Entry{node_.seen.epoch, {}}}, Rule::promoted_once);
-    promotion_ = Lsn{audit.trail().journal.size()} - 1;
+    promotion_ = Lsn{audit.audit_state().journal.size()} - 1;
   }
   authority_ = authority(audit);
   const std::optional<Owed> at_once = take_request(audit, deeds, duties);
@@ -102,9 +102,9 @@ void NodeAudit::replay(const Audit& audit) {
   born_ = before.born_;
   node_.self = audit.step.node;
   shard_ = audit.config.shard_of[node_.self.value];
-  const Trail& trail = audit.trail();
-  for (Lsn lsn{1}; lsn <= trail.survived; ++lsn) {
-    const Message& record = trail.journal[lsn.value - 1];
+  const AuditState& audit_state = audit.audit_state();
+  for (Lsn lsn{1}; lsn <= audit_state.survived; ++lsn) {
+    const Message& record = audit_state.journal[lsn.value - 1];
     keep(record, lsn);
     if (const auto* logged = record.as<EntryLogged>()) node_.settled = std::max(node_.settled, logged->settled);
   }
@@ -147,7 +147,7 @@ void NodeAudit::hear(Audit& audit, Duties& duties) {
     if (has_led) audit.reach(Rule::mail_for_last_life, true);
     if (!node_.leads) return;
     Duration& confirmed = confirmed_[config.monitor_rank(step.from)];
-    confirmed = std::max(confirmed, audit.trail().clock.ticked() - (beat_.sent - ack->sent));
+    confirmed = std::max(confirmed, audit.audit_state().clock.ticked() - (beat_.sent - ack->sent));
     if (audit.options.fencing == Fencing::lease) lease_begin_ = reference::lease_begin(confirmed_);
   } else if (const auto* promote = delivered<Promote>(step)) {
     audit.reach(Rule::promotion_repeated, promote->config.epoch == node_.seen.promoted);
@@ -217,7 +217,7 @@ void NodeAudit::judge_epoch(Audit& audit, const Deeds& deeds, const EpochSeen& b
 }
 
 Truth NodeAudit::authority(const Audit& audit) const {
-  if (!node_.leads || promotion_ > audit.trail().durable) return Truth::no;
+  if (!node_.leads || promotion_ > audit.audit_state().durable) return Truth::no;
   if (audit.options.fencing != Fencing::lease) return caught_up_;
   if (lease_begin_ == Duration::min()) return Truth::no;
   return std::min(caught_up_, reference::opposite(audit.passed(audit.options.lease, lease_begin_)));
@@ -225,7 +225,7 @@ Truth NodeAudit::authority(const Audit& audit) const {
 
 std::string_view NodeAudit::why_no_authority(const Audit& audit) const {
   if (!node_.leads) return node_.fenced ? "it is fenced" : "it is not the primary of its epoch";
-  if (promotion_ > audit.trail().durable) return "its promotion is not on disk";
+  if (promotion_ > audit.audit_state().durable) return "its promotion is not on disk";
   if (caught_up_ == Truth::no) return "it has not caught up";
   return lease_begin_ == Duration::min() ? "no majority has granted it a lease" : "its lease has expired";
 }

@@ -36,7 +36,7 @@ class RuleJudge final : public Judge {
   struct Seat {
     Part part = Part::none;
     std::uint32_t rank = 0;
-    Cow<Trail> trail;
+    Cow<AuditState> audit_state;
   };
   /// The last primaries of a shard.
   struct Succession {
@@ -67,7 +67,8 @@ RuleJudge::RuleJudge(std::shared_ptr<const Config> config)
       own.part = part;
       own.rank = static_cast<std::uint32_t>(audits.size());
       audits.emplace_back();
-      for (Message& record : founding_records(*config_, node)) own.trail.write().journal.push_back(std::move(record));
+      for (Message& record : founding_records(*config_, node))
+        own.audit_state.write().journal.push_back(std::move(record));
     }
   };
   seat(config_->cast.nodes, Part::node, nodes_);
@@ -81,9 +82,9 @@ void RuleJudge::judge(const Step& step, Verdicts& verdicts) {
   if (step.kind != EventKind::fault && std::exchange(event_, step.event) + 1 != step.event) faulted_ = step.now;
   Seat& seat = seats_[step.node.value];
   if (seat.part == Part::none) return;
-  Trail& trail = seat.trail.write();
+  AuditState& audit_state = seat.audit_state.write();
   if (step.kind == EventKind::fault) {
-    trail.disturbed = step.now;
+    audit_state.disturbed = step.now;
     return;
   }
   if (step.kind == EventKind::start) {
@@ -93,15 +94,15 @@ void RuleJudge::judge(const Step& step, Verdicts& verdicts) {
     if (seat.part == Part::client && !touched<Client>(step)) seat.part = Part::none;
     if (seat.part == Part::none) return;
   }
-  Audit audit(*config_, step, trail, verdicts);
+  Audit audit(*config_, step, audit_state, verdicts);
   if (seat.part == Part::client) {
-    trail.followed = trail.followed || step.kind == EventKind::start;
+    audit_state.followed = audit_state.followed || step.kind == EventKind::start;
     return clients_[seat.rank].write().judge(audit);
   }
   audit.follow_journal(seat.part != Part::monitor || config_->log == nullptr);
   if (seat.part == Part::node) return nodes_[seat.rank].write().judge(audit);
   if (seat.part == Part::controller) return controllers_[seat.rank].write().judge(audit);
-  if (step.kind == EventKind::timer) trail.clock.beware(step.now, faulted_, audit.options.heartbeat);
+  if (step.kind == EventKind::timer) audit_state.clock.beware(step.now, faulted_, audit.options.heartbeat);
   monitors_[seat.rank].write().judge(audit, monitors_);
   if (const auto* beat = delivered<NodeBeat>(step); beat != nullptr && beat->serving) note_service(audit, *beat);
 }
@@ -110,7 +111,7 @@ void RuleJudge::note_service(Audit& audit, const NodeBeat& beat) {
   const Step& step = audit.step;
   const Shard shard = config_->shard_of[step.from.value];
   for (const NodeId node : config_->members[shard]) {
-    const Duration since = seats_[node.value].trail->disturbed;
+    const Duration since = seats_[node.value].audit_state->disturbed;
     if (since != Duration::min() && step.now - since >= std::chrono::seconds(20))
       audit.reach(Rule::served_without_one, !step.world.up(node));
   }

@@ -11,9 +11,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/director_event.hpp"
-#include "sim/faults/evaluate.hpp"
-#include "sim/faults/scripts.hpp"
+#include "sim/scripting/director_event.hpp"
+#include "sim/scripting/evaluate.hpp"
+#include "sim/scripting/scripts.hpp"
 #include "tests/support/story.hpp"
 
 namespace orrery::sim {

@@ -7,7 +7,7 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "tests/support/story.hpp"
 
 namespace orrery::sim::faults_test {
@@ -35,7 +35,7 @@ Story directed(Plan plan) {
   plan.nodes = setup->nodes;
   plan.system_setup = setup->system_setup;
   plan.duration = 10s;
-  return Story(World(setup, std::make_unique<PlanDirector>(std::make_shared<const Plan>(plan))));
+  return Story(World(setup, std::make_unique<ScenarioDriver>(std::make_shared<const Plan>(plan))));
 }
 
 Plan claiming(WrittenClaim::Kind kind, std::string_view condition) {

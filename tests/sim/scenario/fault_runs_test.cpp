@@ -132,7 +132,7 @@ TEST_CASE("the calm ends everything, and what is eventually true is judged after
   }
   world.run_until(10s);
   CHECK(world.violation() == nullptr);
-  CHECK(director_of(world).written()[0].holds);
+  CHECK(driver_of(world).written()[0].holds);
 }
 
 TEST_CASE("an eventually claim that does not come true in time is a violation") {

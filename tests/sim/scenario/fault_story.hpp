@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/echo/echo.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 

@@ -6,7 +6,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "sim/faults/evaluate.hpp"
+#include "sim/scripting/evaluate.hpp"
 #include "tests/sim/scenario/fault_story.hpp"
 #include "tests/support/sanitized.hpp"
 #include "tests/support/tiers.hpp"

@@ -6,9 +6,9 @@
 
 #include "algorithms/catalog.hpp"
 #include "algorithms/raft/server.hpp"
-#include "sim/faults/evaluate.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/run.hpp"
+#include "sim/scripting/evaluate.hpp"
 #include "tests/sim/scenario/files.hpp"
 
 namespace orrery::scenario::paths_test {

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "algorithms/echo/echo.hpp"
-#include "sim/faults/evaluate.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
+#include "sim/scripting/evaluate.hpp"
 
 namespace orrery::scenario::questions_test {
 namespace {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/echo/echo.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/scenario/load.hpp"

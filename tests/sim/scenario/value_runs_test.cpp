@@ -12,7 +12,7 @@
 #include "algorithms/catalog.hpp"
 #include "algorithms/echo/echo.hpp"
 #include "algorithms/kv/commands.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/run/run.hpp"
 #include "sim/scenario/load.hpp"
 

@@ -2,7 +2,7 @@
 #include <cpuid.h>
 #include <doctest/doctest.h>
 
-#include "tools/engine/replay/recheck.hpp"
+#include "tools/engine/fuzz/recheck.hpp"
 #include "tools/intercept/linux/net/flows.hpp"
 #include "tools/intercept/linux/proc/processor_model.hpp"
 

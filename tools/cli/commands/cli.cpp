@@ -19,7 +19,7 @@
 #include "algorithms/process/options.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/error.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
@@ -154,7 +154,7 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     console.err << program_name() << ": ";
     for (const std::string_view line : sim::parts_of(text, '\n')) console.err << visible(line) << '\n';
   };
-  sim::whereabouts->doing = sim::Whereabouts::Doing::nothing;
+  sim::crash_context->doing = sim::CrashContext::Doing::nothing;
   begin_command_outputs();
   try {
     const int status = run_or_build(std::move(arguments), console, on_missing);
@@ -184,7 +184,7 @@ int run_program(std::vector<std::string> arguments, Console& console, const OnMi
     complain(error.what());
     return defect;
   } catch (const std::exception& error) {
-    if (sim::whereabouts->doing != sim::Whereabouts::Doing::nothing) {
+    if (sim::crash_context->doing != sim::CrashContext::Doing::nothing) {
       complain(fmt::format("the code under test threw an exception: {}", error.what()));
       return finding;
     }

@@ -14,12 +14,12 @@
 #include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/fuzz_options.hpp"
-#include "tools/engine/campaign/report_json.hpp"
 #include "tools/engine/fuzz/branch_seeds.hpp"
 #include "tools/engine/fuzz/explore_seeds.hpp"
 #include "tools/engine/fuzz/fuzz.hpp"
+#include "tools/engine/fuzz/report_json.hpp"
 #include "tools/report/fuzz/campaign_console.hpp"
-#include "tools/report/results/fuzz_summary.hpp"
+#include "tools/report/fuzz/fuzz_summary.hpp"
 #include "tools/report/results/measurement_csv.hpp"
 
 namespace orrery::tools {

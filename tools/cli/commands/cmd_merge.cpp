@@ -9,8 +9,8 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
-#include "tools/engine/campaign/report_json.hpp"
-#include "tools/report/results/fuzz_summary.hpp"
+#include "tools/engine/fuzz/report_json.hpp"
+#include "tools/report/fuzz/fuzz_summary.hpp"
 #include "tools/report/results/measurement_csv.hpp"
 
 namespace orrery::tools {

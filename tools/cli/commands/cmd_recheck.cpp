@@ -14,7 +14,7 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/fuzz_options.hpp"
 #include "tools/engine/fuzz/regressions.hpp"
-#include "tools/report/results/fuzz_progress.hpp"
+#include "tools/report/fuzz/fuzz_progress.hpp"
 #include "tools/report/results/recheck_report.hpp"
 
 namespace orrery::tools {
@@ -54,10 +54,10 @@ int recheck_command(Console& console, const RecheckOptions& options) {
   note_own_output(options.out);
   std::optional<FuzzProgress> progress;
   request.settings.load = loader_of(console);
-  request.settings.progress = [&](const campaign::Standing* standing) {
-    if (standing == nullptr) return progress.reset();
+  request.settings.progress = [&](const campaign::CampaignProgress* seeds) {
+    if (seeds == nullptr) return progress.reset();
     if (!progress) progress.emplace(console, std::nullopt);
-    progress->show(*standing);
+    progress->show(*seeds);
   };
   request.on_result = [&](const Recheck& result) {
     if (!options.json && (console.verbosity >= 0 || result.verdict != Recheck::Verdict::gone))

@@ -32,7 +32,7 @@
 #include "tools/report/results/junit.hpp"
 #include "tools/report/results/measurement_csv.hpp"
 #include "tools/report/results/report_text.hpp"
-#include "tools/report/results/story_output.hpp"
+#include "tools/report/results/summary_output.hpp"
 #include "tools/report/runs/run_files.hpp"
 #include "tools/report/runs/show_entries.hpp"
 
@@ -142,7 +142,7 @@ std::uint64_t count_runs(const std::vector<scenario::Scenario>& scenarios) {
 
 /// Adds the summary of the one run, and the command that draws it. The summary of a cheap run comes from repeating it,
 /// so that a very long run is not slowed down for a summary that nobody could read.
-void add_run_summary(const Console& console, const RunOptions& options, const sim::Plan& plan, StoryOutput& story,
+void add_run_summary(const Console& console, const RunOptions& options, const sim::Plan& plan, SummaryOutput& summary,
                      Reported& reported) {
   constexpr std::uint64_t most_events = 5'000'000;
   const PlanResult& result = reported.result;
@@ -150,14 +150,14 @@ void add_run_summary(const Console& console, const RunOptions& options, const si
   if (is_short && result.lost == 0 && sim::backend_of(*plan.system).reruns_are_cheap()) {
     const Executor executor({.interrupted = InterruptWatch::interrupted, .captures_stdout = true});
     const RunSpec spec = spec_from(options, plan);
-    executor.rerun(plan, spec, {result.digest, result.events}, {&story});
+    executor.rerun(plan, spec, {result.digest, result.events}, {&summary});
     if (!plan.mutants.empty()) {
       sim::Plan correct = plan;
       correct.system_setup.switch_mutants_off();
       reported.idle_mutants = executor.run(correct, spec).result.digest == result.digest;
     }
   }
-  reported.story = story.lines();
+  reported.summary = summary.lines();
   if (!is_short || !options.files.diagram.empty()) return;
   const std::string command = reported.reproduce.substr(reported.reproduce.find(' '));
   reported.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
@@ -180,14 +180,14 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
   };
   for (const scenario::Scenario& each : scenarios) {
     if (!results.empty() && results.back().result.plan->file != each.plan.file) write_new_results();
-    const bool has_story = !options.json && is_one_file && (scenarios.size() == 1 || each.plan.sweep.empty()) &&
-                           each.plan.runs == 1 && console.verbosity >= 0;
-    const bool story_at_once = has_story && !sim::backend_of(*each.system).reruns_are_cheap();
+    const bool has_summary = !options.json && is_one_file && (scenarios.size() == 1 || each.plan.sweep.empty()) &&
+                             each.plan.runs == 1 && console.verbosity >= 0;
+    const bool summary_at_once = has_summary && !sim::backend_of(*each.system).reruns_are_cheap();
     const SavedOrigin origin = each.plan.runs == 1 && options.until.empty() ? read_origin(each) : SavedOrigin();
-    StoryOutput story(has_story ? entries_of(each) : std::vector<std::string>());
+    SummaryOutput summary(has_summary ? entries_of(each) : std::vector<std::string>());
     RunRecord record(RunRecord::Inputs::skipped);
     Outputs outputs;
-    if (story_at_once) outputs.push_back(&story);
+    if (summary_at_once) outputs.push_back(&summary);
     if (!origin.digest.empty()) outputs.push_back(&record);
     std::optional<PlanResult> result = run_plan(console, options, each, progress, sinks, outputs);
     if (!result) break;
@@ -197,7 +197,7 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
         reproduction_command(telling, result->telling_seed ? std::nullopt : std::optional(result->runs));
     results.push_back({*std::move(result), std::move(command)});
     progress.clear();
-    if (has_story) add_run_summary(console, options, each.plan, story, results.back());
+    if (has_summary) add_run_summary(console, options, each.plan, summary, results.back());
     const bool has_stopped_failing = results.back().result.outcome == sim::RunOutcome::pass &&
                                      !has_failure(origin, results.back().result) && !origin.build.empty() &&
                                      !is_pack(each.file);

@@ -27,7 +27,7 @@
 #include "tools/render/html/placed_figures.hpp"
 #include "tools/report/diagrams/tracing.hpp"
 #include "tools/report/results/report_json.hpp"
-#include "tools/report/results/run_story.hpp"
+#include "tools/report/results/run_summary.hpp"
 #include "tools/report/results/shrink_progress.hpp"
 #include "tools/report/why/decision_words.hpp"
 #include "tools/report/why/request_words.hpp"
@@ -98,10 +98,10 @@ void write_words(Console& console, const sim::Plan& plan, const sim::Decision& d
 
 /// Unmodified binaries have few reruns and no steps, so the run's summary is more informative.
 void write_story(Console& console, const sim::Plan& plan, std::uint64_t seed, const sim::Decision& decision) {
-  RunStory story(plan);
+  RunSummary story(plan);
   story.finish(rerun_here(plan, spec_of(plan, seed), {decision.digest, decision.events}, &story));
   console.out << "\nwhat happened\n";
-  for (const RunStory::Line& line : story.lines())
+  for (const RunSummary::Line& line : story.lines())
     console.out << fmt::format("{:>10}  {}\n", diagrams::time_text(line.at.count()), visible(line.text));
 }
 

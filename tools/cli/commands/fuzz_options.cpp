@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/engine/campaign/campaign.hpp"
 #include "tools/engine/executor/run_spec.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
 #include "tools/report/results/measurement_csv.hpp"
 
 namespace orrery::tools {

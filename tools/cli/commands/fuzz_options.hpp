@@ -11,8 +11,8 @@
 #include "tools/base/console/arguments.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
-#include "tools/engine/campaign/journal.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/fuzz/journal/journal.hpp"
 
 namespace orrery::tools {
 

@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/run/run_review.hpp"
+#include "sim/run/obligation_collector.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/shell_path.hpp"
 #include "tools/base/input/loading.hpp"

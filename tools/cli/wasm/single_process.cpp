@@ -57,11 +57,11 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
   try {
     work(channel);
   } catch (const std::bad_alloc&) {
-    death = {"out of memory", {}, {}, *sim::whereabouts};
+    death = {"out of memory", {}, {}, *sim::crash_context};
   } catch (...) {
-    death = {cause_of_death_or_rethrow(), {}, {}, *sim::whereabouts};
+    death = {cause_of_death_or_rethrow(), {}, {}, *sim::crash_context};
   }
-  *sim::whereabouts = {};
+  *sim::crash_context = {};
   return death;
 }
 

@@ -27,7 +27,7 @@ struct Searched {
 Searched search_whole(const sim::World& root, const explore::Budget& budget) {
   Searched searched;
   searched.seconds = seconds([&] {
-    explore::Expander expander(root, budget, explore::likeness_of(root, budget, false), std::uint64_t{2} << 30U,
+    explore::Expander expander(root, budget, explore::equivalence_of(root, budget, false), std::uint64_t{2} << 30U,
                                explore::Reduction::sleep_sets);
     explore::Search search(explore::Order::breadth, std::numeric_limits<std::uint32_t>::max(), expander.root_digest(),
                            *std::pmr::new_delete_resource());

@@ -199,7 +199,7 @@ void Child::enforce_time_limits() {
   if (!exceeded_limit_) {
     const std::uint64_t event = mix(mix(state_->at.event, state_->at.milestones), task());
     has_left_event_ =
-        std::exchange(event_then_, event) != event || state_->at.doing == sim::Whereabouts::Doing::nothing;
+        std::exchange(event_then_, event) != event || state_->at.doing == sim::CrashContext::Doing::nothing;
     if (is_task_late())
       exceeded_limit_ = time_limit();
     else if (is_event_late())

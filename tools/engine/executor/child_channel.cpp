@@ -89,7 +89,7 @@ bool send_fully(int socket, std::string_view bytes) {
 ChildChannel::ChildChannel(ChildState& state, int socket, const CapturedOutput& output, const ProcessLimits& limits)
     : state_(state), socket_(socket), output_(output) {
   own_channel = this;
-  sim::whereabouts = &state.at;
+  sim::crash_context = &state.at;
   set_termination_signals(limits.forwards_signals);
   set_crash_behavior_and_memory(limits);
   dup2(output.descriptor(), STDERR_FILENO);

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 #include "tools/engine/executor/captured_output.hpp"
 #include "tools/engine/executor/supervision.hpp"
 
@@ -30,7 +30,7 @@ struct ChildState {
   enum class End : std::uint8_t { none, finished, out_of_memory };
   static constexpr std::uint64_t not_reading = ~std::uint64_t{0};
 
-  sim::Whereabouts at;
+  sim::CrashContext at;
   std::atomic<End> end = End::none;
   std::atomic<std::uint64_t> task = 0;  ///< changes with each task; 0: none is running
   std::atomic<std::int64_t> time_limit_ns = 0;

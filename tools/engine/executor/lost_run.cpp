@@ -26,8 +26,8 @@ std::string expected_outcome(const sim::Expectation& expect) {
 
 }  // namespace
 
-std::string whereabouts_text(const sim::Plan& plan, const sim::Whereabouts& at) {
-  using Doing = sim::Whereabouts::Doing;
+std::string whereabouts_text(const sim::Plan& plan, const sim::CrashContext& at) {
+  using Doing = sim::CrashContext::Doing;
   if (at.doing == Doing::nothing) return {};
   std::string text = fmt::format("event {} at {}: {}", at.event, print_duration(at.now), sim::event_text(plan, at));
   if (at.doing == Doing::judging) {

@@ -18,7 +18,7 @@ std::string supervised_search(const std::function<std::string()>& search, const 
   std::string result;
   const auto attempt = [&](std::uint64_t fatal_milestone) {
     const auto work = [&](Channel& parent) {
-      sim::whereabouts->fatal_milestone = fatal_milestone;
+      sim::crash_context->fatal_milestone = fatal_milestone;
       parent.send('r', search());
     };
     return supervise(
@@ -27,7 +27,7 @@ std::string supervised_search(const std::function<std::string()>& search, const 
   const std::optional<Death> death = attempt(0);
   if (!death) return result;
   const std::string how = fmt::format("{}\n{}", death->how, death->output);
-  if (death->at.doing == sim::Whereabouts::Doing::nothing) throw Defect("the process of the search died: " + how);
+  if (death->at.doing == sim::CrashContext::Doing::nothing) throw Defect("the process of the search died: " + how);
   if (death->at.milestones == 0) throw BadInput("the run fails before the search begins: " + how);
   if (attempt(death->at.milestones))
     throw Nondeterminism(

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 
 namespace orrery::tools {
 
@@ -19,7 +19,7 @@ struct Death {
   std::string how;            ///< `signal 11 (segmentation fault)`, `status 1`, `threw: ...`, `took longer than 5 s`
   std::string output;         ///< the end of what it printed, cleaned by readable_words()
   std::string unread_output;  ///< what it printed since its last call of new_output(); empty if it never called that
-  sim::Whereabouts at;        ///< `doing` is `nothing` if no code under test was running
+  sim::CrashContext at;       ///< `doing` is `nothing` if no code under test was running
 
   [[nodiscard]] bool timed_out() const { return how.starts_with("took longer"); }
   /// Such a death depends on the machine and on the observers, not only on the run.

@@ -12,7 +12,7 @@
 #include "algorithms/process/options.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/trace/own_bytes.hpp"
-#include "sim/world/whereabouts.hpp"
+#include "sim/world/crash_context.hpp"
 #include "tools/base/console/failure.hpp"
 
 namespace orrery::tools {
@@ -40,7 +40,7 @@ struct ExceptionMembers {
 
 ExceptionRecord current_exception_record() {
   using Type = ExceptionRecord::Type;
-  const bool in_code_under_test = sim::whereabouts->doing != sim::Whereabouts::Doing::nothing;
+  const bool in_code_under_test = sim::crash_context->doing != sim::CrashContext::Doing::nothing;
   try {
     throw;
   } catch (const BadInput& error) {

@@ -8,7 +8,7 @@
 namespace orrery::tools {
 
 Boots::Boots(const SearchStart& start)
-    : start_(start), picks_(std::make_shared<explore::BranchingPicks>(start.likeness.timeless)) {}
+    : start_(start), picks_(std::make_shared<explore::BranchingPicks>(start.equivalence.timeless)) {}
 
 std::optional<InitialState> Boots::next() {
   if (!std::exchange(is_first_, false)) has_next_ = has_next_ && picks_->advance();
@@ -35,7 +35,7 @@ InitialState Boots::boot() {
     state.world = frozen_world(plan, start_.document["steps"].size());
   } catch (const NoSuchMoment&) {  // a violation
   } catch (const EnsureFailure&) {
-    sim::whereabouts->doing = sim::Whereabouts::Doing::nothing;
+    sim::crash_context->doing = sim::CrashContext::Doing::nothing;
   }
   for (NodeId node{0}; node.value < plan.nodes.size(); ++node.value)
     if (sim::Foretold::Answers picks = picks_->foretold(node); !picks.empty())

@@ -60,7 +60,7 @@ class InOrderPool {
   [[nodiscard]] std::string oldest_answer() {
     while (!answers_.contains(oldest_)) {
       JobResult answer = pool_.next().value();
-      if (answer.death && answer.death->at.doing != sim::Whereabouts::Doing::nothing) throw WorkerDeath();
+      if (answer.death && answer.death->at.doing != sim::CrashContext::Doing::nothing) throw WorkerDeath();
       if (answer.death)
         throw Defect(
             fmt::format("a worker process of the search died: {}\n{}", answer.death->how, answer.death->output));
@@ -144,10 +144,10 @@ SearchCounts counts_of(const explore::Search& search, const SpillingMemory& memo
           search.checkers()};
 }
 
-Exploration search_once(const SearchStart& start, const sim::World& root, const explore::Likeness& likeness,
+Exploration search_once(const SearchStart& start, const sim::World& root, const explore::StateEquivalence& equivalence,
                         const SearchLimits& limits, SearchTimer& timer, std::uint64_t earlier_states) {
   const bool reduces = limits.reduces && limits.order == explore::Order::breadth;
-  explore::Expander expander(root, start.budget, likeness, (limits.memory / 2 - shared_bytes(limits)) / limits.jobs,
+  explore::Expander expander(root, start.budget, equivalence, (limits.memory / 2 - shared_bytes(limits)) / limits.jobs,
                              reduces ? explore::Reduction::sleep_sets : explore::Reduction::none);
   if (limits.proves) expander.watch_invariants(named_invariants(start));
   std::error_code unknown;
@@ -195,14 +195,14 @@ void add_counts(SearchCounts& sum, const SearchCounts& part) {
 bool is_complete(const Exploration& result) { return result.end == End::exhausted || result.end == End::depth; }
 
 /// Searches from one initial state after the other.
-Exploration search_all_boots(const SearchStart& start, const explore::Likeness& likeness, const SearchLimits& limits,
-                             SearchTimer& timer) {
+Exploration search_all_boots(const SearchStart& start, const explore::StateEquivalence& equivalence,
+                             const SearchLimits& limits, SearchTimer& timer) {
   Exploration all{End::exhausted, {.levels = {0}}};
   Boots boots(start);
   for (std::optional<InitialState> initial; is_complete(all) && (initial = boots.next());) {
     Exploration one{End::found, {}};
     try {
-      if (initial->world) one = search_once(start, *initial->world, likeness, limits, timer, all.counts.states);
+      if (initial->world) one = search_once(start, *initial->world, equivalence, limits, timer, all.counts.states);
     } catch (explore::FatalRun& fatal) {
       one.acts = std::move(fatal.acts);
     }
@@ -238,7 +238,7 @@ void sample_the_rest(const SearchStart& start, const SearchLimits& limits, Searc
 void check_repeatable(const SearchStart& start, std::uint32_t depth) {
   constexpr std::uint64_t walks = 8;
   const std::uint32_t moves = std::min(depth, 50U);
-  explore::Walker walker(start.world, start.budget, start.likeness);
+  explore::Walker walker(start.world, start.budget, start.equivalence);
   for (std::uint64_t number = 0; number < walks; ++number)
     if (const Digest first = walker.walk(number, moves).digest; walker.walk(number, moves).digest != first)
       throw explore::Unlike();
@@ -252,13 +252,13 @@ bool has_invariants(const sim::World& world) {
 /// Keeping apart all orders that an opaque checker sees can multiply the states, and few bugs need it. So that search
 /// comes second, and only for a proof.
 Exploration search_from(const SearchStart& start, const SearchLimits& limits, SearchTimer& timer) {
-  explore::Likeness quick = start.likeness;
+  explore::StateEquivalence quick = start.equivalence;
   quick.ignores_order = limits.keep.empty();  // a file holds one search
   Exploration result = search_all_boots(start, quick, limits, timer);
   result.ignored_order = quick.ignores_order && result.counts.checkers.any_opaque;
   result.is_shortest = result.is_shortest && !result.ignored_order;
   if (!limits.proves || !is_complete(result)) return result;
-  if (result.ignored_order) result = search_all_boots(start, start.likeness, limits, timer);
+  if (result.ignored_order) result = search_all_boots(start, start.equivalence, limits, timer);
   if (is_complete(result)) check_repeatable(start, limits.depth);
   sample_the_rest(start, limits, timer, result);
   if (result.end == End::exhausted && !result.counts.checkers.any_checked && has_invariants(start.world))

@@ -50,7 +50,7 @@ struct Exploration {
   End end{};
   SearchCounts counts;
   std::vector<explore::Act> acts{};  ///< found: the run that fails
-  bool ignored_order = false;        ///< see Likeness::ignores_order
+  bool ignored_order = false;        ///< see StateEquivalence::ignores_order
   bool is_shortest = false;          ///< found: no shorter run fails, of those that were enumerated
   std::uint64_t sampling_walks = 0;  ///< that followed a complete search
 };

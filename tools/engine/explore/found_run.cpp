@@ -33,7 +33,7 @@ class CounterexampleTrials final : public sim::Trials {
  private:
   [[nodiscard]] const std::string* take(const std::function<void()>& work) override {
     std::optional<Death> death;
-    if (sim::whereabouts->fatal_milestone != 0)
+    if (sim::crash_context->fatal_milestone != 0)
       death = supervise([&](Channel&) { work(); }, [](char, std::string_view) {}, limits_after_death());
     if (!death) {
       work();
@@ -69,7 +69,7 @@ FoundRun found_run(const SearchStart& start, std::span<const explore::Act> acts,
     add_act(file, start.plan, act);
     if (act.move.kind != explore::Move::Kind::ask) continue;
     file["steps"].back()["op"] = start.operations.at(act.move.what);
-    if (start.likeness.timeless) file["steps"].back()["timeout"] = print_duration(explore::endless_patience);
+    if (start.equivalence.timeless) file["steps"].back()["timeout"] = print_duration(explore::endless_patience);
   }
   CounterexampleTrials trials;
   sim::RunResult result;

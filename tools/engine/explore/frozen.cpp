@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/explore/likeness.hpp"
+#include "sim/explore/state_equivalence.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/world/event_text.hpp"
@@ -98,7 +98,7 @@ explore::Budget budget_of(const ordered_json& given, const sim::World& world, st
   for (std::uint32_t i = 0; i < world.node_count(); ++i) down += world.up({i}) ? 0U : 1U;
   allow(Cost::restarts, down);
   // A system that reads its clock does little until some time has passed.
-  allow(Cost::timers, explore::likeness_of(world, budget, false).timeless ? 0 : 2);
+  allow(Cost::timers, explore::equivalence_of(world, budget, false).timeless ? 0 : 2);
   return budget;
 }
 

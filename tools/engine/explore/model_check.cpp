@@ -84,7 +84,7 @@ std::vector<std::string> properties_of(const SearchStart& start, bool judged) {
 }
 
 SearchScope scope_of(const SearchStart& start, const SearchLimits& limits, const Exploration& exploration) {
-  const explore::Likeness& likeness = start.likeness;
+  const explore::StateEquivalence& equivalence = start.equivalence;
   SearchScope scope{.seed = start.plan.seed,
                     .start = start.world.now(),
                     .order = limits.order,
@@ -94,8 +94,8 @@ SearchScope scope_of(const SearchStart& start, const SearchLimits& limits, const
                     .instant_disks = start.budget.instant_disks,
                     .checked = properties_of(start, true),
                     .unchecked = properties_of(start, false),
-                    .merging = {likeness.timeless, likeness.exchanged, likeness.spent, likeness.remembered,
-                                likeness.recalls, exploration.ignored_order}};
+                    .merging = {equivalence.timeless, equivalence.exchanged, equivalence.spent, equivalence.remembered,
+                                equivalence.recalls, exploration.ignored_order}};
   for (std::size_t i = 0; i < explore::cost_count; ++i)
     scope.budget.at(i) = start.budget.most.of(static_cast<explore::Cost>(i));
   for (std::size_t i = 0; i < start.operations.size(); ++i)

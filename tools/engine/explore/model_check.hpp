@@ -49,7 +49,7 @@ struct SearchScope {
   std::vector<std::string> checked{};                             ///< properties
   std::vector<std::string> unchecked{};
 
-  /// Which states count as one: see explore::Likeness.
+  /// Which states count as one: see explore::StateEquivalence.
   struct Merging {
     bool timeless = false;
     std::uint32_t exchanged = 0;

@@ -87,9 +87,9 @@ class RareSearcher {
     world.freeze();
     dismiss_idle_director(plan, world);
     explore::Budget budget = budget_of(given_, world, {});
-    const explore::Likeness likeness = explore::likeness_of(world, budget, words_.exact);
+    const explore::StateEquivalence equivalence = explore::equivalence_of(world, budget, words_.exact);
     Json document = frozen_at(file, plan, moment.steps, world.now());
-    return {std::move(document), plan, std::move(world), std::move(budget), likeness, {}, {}};
+    return {std::move(document), plan, std::move(world), std::move(budget), equivalence, {}, {}};
   }
 
   /// Returns the number of states visited.
@@ -127,7 +127,7 @@ class RareSearcher {
       if (!value.is_null()) budget[key] = value;
     if (!names_operations_) draw_operations(start, 1 + below(8), luck);
     start.budget = budget_of(budget, start.world, std::move(start.budget.asks));
-    start.likeness = explore::likeness_of(start.world, start.budget, words_.exact);
+    start.equivalence = explore::equivalence_of(start.world, start.budget, words_.exact);
   }
 
   /// Repeats the run with duplicates that are held back until the freeze. Only the first half of its points is used,

@@ -10,12 +10,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/faults/evaluate.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/scenario/guarded_json.hpp"
+#include "sim/scripting/evaluate.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
@@ -234,10 +234,10 @@ SearchStart start_of(const scenario::Scenario& scenario, const StartWords& words
     const bool has_load = !scenario.plan.streams.empty() || !scenario.plan.scripts.empty() || !asked.empty();
     budget.finds_deadlocks = !has_load && world.unmet_deadline();
   }
-  explore::Likeness likeness = explore::likeness_of(reducible, budget, words.exact);
-  if (world.director() != nullptr) likeness.exchanged = 0;
-  return {std::move(document),   std::move(plan),     std::move(world), std::move(budget), likeness,
-          std::move(operations), std::move(left_out), !from_moment};
+  explore::StateEquivalence equivalence = explore::equivalence_of(reducible, budget, words.exact);
+  if (world.director() != nullptr) equivalence.exchanged = 0;
+  return {std::move(document), std::move(plan),       std::move(world),    std::move(budget),
+          equivalence,         std::move(operations), std::move(left_out), !from_moment};
 }
 
 }  // namespace orrery::tools

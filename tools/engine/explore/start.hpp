@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/explore/budget.hpp"
-#include "sim/explore/likeness.hpp"
+#include "sim/explore/state_equivalence.hpp"
 #include "sim/scenario/load.hpp"
 #include "sim/trace/json_value.hpp"
 
@@ -22,7 +22,7 @@ struct StartWords {                         // NOLINT(bugprone-exception-escape)
   std::optional<std::uint64_t> operations;  ///< how many operations to take from its workloads
   std::optional<Duration> at;               ///< a time in its run; nullopt: the very start
   bool at_end = false;                      ///< start after its last step
-  bool exact = false;                       ///< see likeness_of()
+  bool exact = false;                       ///< see equivalence_of()
 };
 
 struct SearchStart {  // NOLINT(bugprone-exception-escape): likewise
@@ -30,7 +30,7 @@ struct SearchStart {  // NOLINT(bugprone-exception-escape): likewise
   sim::Plan plan;
   sim::World world;
   explore::Budget budget;
-  explore::Likeness likeness;
+  explore::StateEquivalence equivalence;
   std::vector<std::string> operations;      ///< the text of each entry in Budget::asks
   std::vector<sim::WrittenClaim> left_out;  ///< properties written in the scenario that `plan` lacks
   bool is_at_boot = false;

@@ -38,7 +38,7 @@ Exploration walks_from(const SearchStart& start, const SearchLimits& limits, Sea
       InitialState initial = boots.sample(number);
       result.acts = std::move(initial.boots);
       if (!initial.world) return result;
-      walker.emplace(*std::move(initial.world), start.budget, start.likeness, samples);
+      walker.emplace(*std::move(initial.world), start.budget, start.equivalence, samples);
       counts.checkers.sampled.add(boots.sampled());
     }
     if (samples && counts.checkers.sampled.timing) walker->vary_timing();

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/scenario/load.hpp"
-#include "tools/engine/campaign/campaign.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
 
 namespace orrery::tools {
 

@@ -8,11 +8,11 @@
 #include "algorithms/process/nondeterminism.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/engine/campaign/likeness.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/engine/executor/supervised_search.hpp"
+#include "tools/engine/run/run_seed.hpp"
 #include "tools/engine/shrink/branched_seed.hpp"
+#include "tools/engine/signature/deduplication.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -20,7 +20,7 @@ namespace {
 void record_as_unrepeatable(std::string evidence, campaign::SeedRecord& record) {
   record.failure.emplace();
   record.failure->claim = campaign::nondeterminism;
-  record.failure->trail = {"in the branching search"};
+  record.failure->signature = {"in the branching search"};
   record.failure->evidence = std::move(evidence);
 }
 

@@ -14,7 +14,7 @@
 #include "tools/base/input/shipped.hpp"
 #include "tools/base/output/directories.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/engine/campaign/report_json.hpp"
+#include "tools/engine/fuzz/report_json.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -79,7 +79,7 @@ void CampaignDirectory::check() const {
 
 void CampaignDirectory::lock() {
   create_output_directory(path());
-  lock_ = std::make_unique<campaign::FolderLock>(path_);
+  lock_ = std::make_unique<campaign::DirectoryLock>(path_);
 }
 
 void CampaignDirectory::begin(const campaign::JournalHead& head, std::size_t scenarios, FuzzListener& listener) {
@@ -88,15 +88,15 @@ void CampaignDirectory::begin(const campaign::JournalHead& head, std::size_t sce
   check_same_campaign(journal_->head, head, seeds && journal_->records.size() >= *seeds * scenarios, listener);
 }
 
-void CampaignDirectory::check_same_campaign(campaign::JournalHead was, const campaign::JournalHead& head, bool is_done,
-                                            FuzzListener& listener) const {
-  if (is_done) was.build = head.build;
+void CampaignDirectory::check_same_campaign(campaign::JournalHead was, const campaign::JournalHead& head,
+                                            bool is_covered, FuzzListener& listener) const {
+  if (is_covered) was.build = head.build;
   if (const std::string difference = difference_of(was, head); !difference.empty())
     throw BadInput(
         fmt::format("--resume {}: {} differs from that of the original campaign; use the same settings, or start a new "
                     "campaign with --out",
                     path_, difference));
-  if (!is_done && !was.program.empty() && was.program != head.program)
+  if (!is_covered && !was.program.empty() && was.program != head.program)
     listener.on_warning(fmt::format(
         "note: {} was rebuilt since the campaign in {} started, so the failures found so far may have been fixed",
         program_name(), path_));
@@ -156,7 +156,7 @@ void CampaignDirectory::finish(const campaign::Report& report, FuzzListener& lis
   if (aside_.directory.empty() || aside_is_unfinished_ || found_before_.empty()) return;
   std::set<std::string> missing = found_before_;
   for (const auto& [id, group] : report.groups)
-    for (const auto& [trail, of] : group.trails) missing.erase(trail);
+    for (const auto& [signature, of] : group.signatures) missing.erase(signature);
   if (missing.empty() && aside_.is_edited())
     return listener.on_note(aside_.directory.string() + " has the files of an earlier campaign, which were edited");
   if (missing.empty()) return aside_.remove();

@@ -10,10 +10,10 @@
 #include <string>
 #include <utility>
 
-#include "tools/engine/campaign/earlier.hpp"
-#include "tools/engine/campaign/folder_lock.hpp"
-#include "tools/engine/campaign/journal.hpp"
+#include "tools/engine/fuzz/directory_lock.hpp"
+#include "tools/engine/fuzz/earlier.hpp"
 #include "tools/engine/fuzz/fuzz_listener.hpp"
+#include "tools/engine/fuzz/journal/journal.hpp"
 
 namespace orrery::tools {
 
@@ -46,12 +46,12 @@ class CampaignDirectory {
 
  private:
   void lock();
-  void check_same_campaign(campaign::JournalHead was, const campaign::JournalHead& head, bool is_done,
+  void check_same_campaign(campaign::JournalHead was, const campaign::JournalHead& head, bool is_covered,
                            FuzzListener& listener) const;
   void make_room(const campaign::JournalHead& head, FuzzListener& listener);
 
   std::string path_;
-  std::unique_ptr<campaign::FolderLock> lock_;
+  std::unique_ptr<campaign::DirectoryLock> lock_;
   std::optional<campaign::JournalContent> journal_;
   std::optional<campaign::Report> before_;
   campaign::MovedCampaign aside_;       // another campaign's findings, if they were moved

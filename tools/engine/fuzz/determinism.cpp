@@ -13,11 +13,11 @@
 
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/guarded_json.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/executor.hpp"
 #include "tools/engine/executor/lost_run.hpp"
 #include "tools/engine/executor/nondeterminism.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/run/run_seed.hpp"
 #include "tools/render/events/difference.hpp"
 
 namespace orrery::tools {
@@ -53,7 +53,7 @@ std::string how_it_differs(const RepresentativeRun& telling, const Group& group,
   if (!runs_twice || first.outcome == sim::RunOutcome::hang) return "";
   const sim::RunResult second = telling.run();
   if (second.outcome == first.outcome && second.digest == first.digest)
-    return group.failure.trail == std::vector<std::string>{campaign::unrepeatable_trail}
+    return group.failure.signature == std::vector<std::string>{campaign::unrepeatable_signature}
                ? "ran differently when the same process repeated the run"
                : "";
   return "ran differently the second time in the same process: " + outcome_words(second);
@@ -95,7 +95,7 @@ std::string without_numbers(const std::string& field) {
 campaign::Json parting_json(const diagrams::Difference& difference) {
   const diagrams::Difference::Side& side = difference.a.present ? difference.a : difference.b;
   campaign::Failure failure;
-  failure.trail = {without_numbers(difference.field) + " differs"};
+  failure.signature = {without_numbers(difference.field) + " differs"};
   failure.events = side.event;
   failure.at_ns = side.time;
   failure.node = difference.node;
@@ -130,7 +130,7 @@ campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const ca
     return difference ? parting_json(*difference).dump(-1, ' ', false, campaign::Json::error_handler_t::replace) : "";
   });
   campaign::Failure failure = group.failure;
-  failure.trail = {"no event that differs was found"};
+  failure.signature = {"no event that differs was found"};
   std::string where;
   if (!parted[0].text.empty()) {
     failure = campaign::read_failure(scenario::parse_json(parted[0].text));

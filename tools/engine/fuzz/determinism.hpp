@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "sim/scenario/load.hpp"
-#include "tools/engine/campaign/campaign.hpp"
-#include "tools/engine/campaign/report.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::tools {
 

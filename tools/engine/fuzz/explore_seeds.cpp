@@ -10,9 +10,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/explore/found_run.hpp"
 #include "tools/engine/explore/rare_search.hpp"
+#include "tools/engine/run/run_seed.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -14,7 +14,7 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/output/directories.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/engine/campaign/earlier.hpp"
+#include "tools/engine/fuzz/earlier.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
 #include "tools/engine/fuzz/reproduction.hpp"
 #include "tools/engine/replay/run_record.hpp"

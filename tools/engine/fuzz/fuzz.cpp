@@ -13,14 +13,14 @@
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/strategy_words.hpp"
-#include "tools/engine/campaign/migration/journals.hpp"
-#include "tools/engine/campaign/program_digest.hpp"
-#include "tools/engine/campaign/same_cause.hpp"
 #include "tools/engine/fuzz/baseline.hpp"
 #include "tools/engine/fuzz/determinism.hpp"
 #include "tools/engine/fuzz/election_time.hpp"
 #include "tools/engine/fuzz/failure_files.hpp"
 #include "tools/engine/fuzz/known_failures.hpp"
+#include "tools/engine/fuzz/migration/journals.hpp"
+#include "tools/engine/fuzz/program_digest.hpp"
+#include "tools/engine/fuzz/same_cause.hpp"
 #include "tools/engine/fuzz/unminimized_runs.hpp"
 
 namespace orrery::tools {
@@ -130,7 +130,7 @@ class Fuzzer {
           sample_.offer(record);
           if (record.failure) note_failure(record);
         },
-        [&] { listener_.on_progress(campaign.standing()); });
+        [&] { listener_.on_progress(campaign.progress()); });
     if (writer) writer->end(spent());
     report_.wall_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(spent()).count());
     listener_.on_seeds_done();
@@ -139,7 +139,7 @@ class Fuzzer {
   void note_failure(const campaign::SeedRecord& record) {
     const campaign::Failure& failure = record.failure.value();
     const auto is_alike = [&](const campaign::Failure& each) {
-      return each.claim == failure.claim && campaign::look_alike(each.claim, each.trail, failure.trail);
+      return each.claim == failure.claim && campaign::look_alike(each.claim, each.signature, failure.signature);
     };
     if (std::ranges::any_of(seen_, is_alike)) return;
     seen_.push_back(failure);

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/engine/campaign/campaign.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
 
 namespace orrery::tools {
 
@@ -31,7 +31,7 @@ class FuzzListener {
   /// The seeds begin, and have this much time if there is a limit.
   virtual void on_start(std::optional<std::chrono::milliseconds>) {}
   /// Called several times a second.
-  virtual void on_progress(const campaign::Standing&) {}
+  virtual void on_progress(const campaign::CampaignProgress&) {}
   /// A seed has failed in a new way.
   virtual void on_failure(const campaign::SeedRecord&) {}
   virtual void on_seeds_done() {}

@@ -16,10 +16,10 @@
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/plain_text.hpp"
-#include "tools/engine/campaign/going_past.hpp"
 #include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/fuzz/going_past.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
-#include "tools/engine/replay/recheck.hpp"
+#include "tools/engine/fuzz/recheck.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -77,7 +77,7 @@ KnownFailures::KnownFailures(const std::string& folder, WorkerLimits limits, Tar
 }
 
 bool KnownFailures::Kept::matches(const campaign::Failure& failure) const {
-  if (const std::optional<campaign::FailureCause> own = campaign::cause_in_trail(failure.trail); cause && own)
+  if (const std::optional<campaign::FailureCause> own = campaign::cause_in_signature(failure.signature); cause && own)
     return campaign::file_stem_of(claim) == campaign::file_stem_of(failure.claim) && cause->explains(*own);
   return groups.contains(campaign::group_of(failure));
 }
@@ -107,7 +107,8 @@ const KnownFailures::Rechecked& KnownFailures::rechecked(const std::string& file
   Rechecked result{.is_fixed = answer && answer->text == "fixed"};
   if (const trace::Json json = scenario::guarded_json(answer ? answer->text : ""); json.contains("trail")) {
     const campaign::Failure shown = campaign::read_failure(json);
-    result.replayed = Kept{file, {campaign::group_of(shown)}, shown.claim, campaign::cause_in_trail(shown.trail)};
+    result.replayed =
+        Kept{file, {campaign::group_of(shown)}, shown.claim, campaign::cause_in_signature(shown.signature)};
   }
   if (result.is_fixed)
     listener_.on_warning(
@@ -136,13 +137,13 @@ void KnownFailures::look_past(const scenario::Scenario& scenario, const campaign
 
 void KnownFailures::mark(campaign::Report& report) {
   for (auto& [id, group] : report.groups)
-    for (const auto& [trail_id, trail] : group.trails) {
+    for (const auto& [signature_id, signature] : group.signatures) {
       campaign::Failure failure = group.failure;
-      failure.claim = trail_id.substr(0, trail_id.rfind('-'));
-      failure.trail = trail.parts;
+      failure.claim = signature_id.substr(0, signature_id.rfind('-'));
+      failure.signature = signature.parts;
       // It may need a known bug's kind of fault by chance, and must not make the simpler failure known.
-      const std::optional<campaign::FailureCause> cause = campaign::cause_in_trail(trail.parts);
-      const std::optional<campaign::FailureCause> simplest = campaign::cause_in_trail(group.failure.trail);
+      const std::optional<campaign::FailureCause> cause = campaign::cause_in_signature(signature.parts);
+      const std::optional<campaign::FailureCause> simplest = campaign::cause_in_signature(group.failure.signature);
       if (cause && simplest && cause != simplest && simplest->explains(*cause)) continue;
       group.known = has(failure) || group.known;
     }

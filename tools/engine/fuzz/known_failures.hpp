@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "tools/base/input/loading.hpp"
-#include "tools/engine/campaign/campaign.hpp"
-#include "tools/engine/campaign/cause.hpp"
-#include "tools/engine/campaign/report.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
 #include "tools/engine/fuzz/fuzz_listener.hpp"
+#include "tools/engine/signature/cause.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::tools {
 

@@ -1,17 +1,30 @@
-# Fuzzing, minimizing and rechecking, from a request to the saved files.
+# Fuzzing campaigns and rechecks, from a request to the saved files.
 fuzz_sources = files(
   'baseline.cpp',
   'branch_seeds.cpp',
+  'campaign.cpp',
   'campaign_directory.cpp',
   'determinism.cpp',
+  'directory_lock.cpp',
+  'earlier.cpp',
   'election_time.cpp',
   'failure_files.cpp',
   'fuzz.cpp',
+  'going_past.cpp',
   'in_worker.cpp',
+  'journal/journal.cpp',
+  'journal/packed_record.cpp',
   'known_failures.cpp',
+  'migration/journals.cpp',
+  'migration/reports.cpp',
   'minimize.cpp',
+  'program_digest.cpp',
+  'recheck.cpp',
   'regressions.cpp',
+  'report_json.cpp',
   'reproduction.cpp',
+  'same_cause.cpp',
+  'seeds.cpp',
   'unminimized_runs.cpp',
 )
 # Compiled with the model checker.

@@ -5,9 +5,9 @@
 
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/output/destination.hpp"
-#include "tools/engine/campaign/report.hpp"
 #include "tools/engine/replay/run_record.hpp"
 #include "tools/engine/shrink/failing_seed.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::tools {
 namespace {

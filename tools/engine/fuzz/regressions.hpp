@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "tools/engine/replay/recheck.hpp"
+#include "tools/engine/fuzz/recheck.hpp"
 
 namespace orrery::tools {
 

@@ -20,10 +20,10 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"
 #include "tools/base/input/program_versions.hpp"
-#include "tools/engine/campaign/cause.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/run_here.hpp"
+#include "tools/engine/run/run_seed.hpp"
 #include "tools/engine/shrink/shrink.hpp"
+#include "tools/engine/signature/cause.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -45,7 +45,7 @@ trace::Json origin_of(const scenario::Scenario& scenario, const campaign::Group&
           {"seed", group.seed},
           {"group", group.id},
           {"claim", group.failure.claim},
-          {"trail", group.failure.trail},
+          {"trail", group.failure.signature},
           {"evidence", group.failure.evidence},
           {"build", build_name()}};
 }
@@ -96,7 +96,7 @@ std::optional<std::string> shrunk_scenario(const scenario::Scenario& scenario, c
   ShrinkRequest request = request_for(scenario, group.seed, strategy);
   request.mutations = group.mutations;
   request.found_at = group.seed;
-  if (const auto cause = campaign::cause_in_trail(group.failure.trail)) request.needed_faults = cause->faults;
+  if (const auto cause = campaign::cause_in_signature(group.failure.signature)) request.needed_faults = cause->faults;
   request.jobs = workers.workers;
   request.interrupted = InterruptWatch::interrupted;
   request.time_limit = time_limit;

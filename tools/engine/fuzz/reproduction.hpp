@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "sim/scenario/load.hpp"
-#include "tools/engine/campaign/report.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::tools {
 

@@ -6,10 +6,10 @@
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/output/directories.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/engine/campaign/earlier.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
+#include "tools/engine/fuzz/earlier.hpp"
 #include "tools/engine/fuzz/reproduction.hpp"
 #include "tools/engine/replay/origin.hpp"
+#include "tools/engine/run/run_seed.hpp"
 
 namespace orrery::tools {
 
@@ -18,7 +18,7 @@ std::string save_found_failure(const std::filesystem::path& directory, const sce
   const campaign::Group group = campaign::group_with(record);
   write_output(directory / (group.id + ".json"), OutputKind::saved_failure,
                pinned_scenario(campaign::failing_scenario(scenario, group.found), group));
-  if (group.failure.trail != std::vector<std::string>{campaign::unrepeatable_trail})
+  if (group.failure.signature != std::vector<std::string>{campaign::unrepeatable_signature})
     if (const std::optional<std::string> picks = picks_of_group(scenario, group))
       write_output(directory / (group.id + ".picks.json"), OutputKind::picks, *picks);
   return group.id;
@@ -27,7 +27,7 @@ std::string save_found_failure(const std::filesystem::path& directory, const sce
 void remove_superseded_failures(const std::filesystem::path& directory, std::set<std::string> ids,
                                 const campaign::Report& report) {
   for (const auto& [name, group] : report.groups)
-    for (const auto& [id, trail] : group.trails) ids.insert(id);
+    for (const auto& [id, signature] : group.signatures) ids.insert(id);
   const std::set<std::string> kept = campaign::files_of(directory, report);
   for (const std::string& id : ids)
     for (const std::string& name : {id + ".json", id + ".picks.json"})

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/scenario/load.hpp"
-#include "tools/engine/campaign/report.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::tools {
 

@@ -13,8 +13,8 @@
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/input/strategy_words.hpp"
-#include "tools/engine/campaign/record.hpp"
 #include "tools/engine/replay/migration/saved_failures.hpp"
+#include "tools/engine/verdict/record.hpp"
 
 namespace orrery::tools {
 namespace {

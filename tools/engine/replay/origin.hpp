@@ -10,9 +10,9 @@
 #include "sim/scenario/load.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/input/targets.hpp"
-#include "tools/engine/campaign/confidence.hpp"
 #include "tools/engine/executor/run_spec.hpp"
 #include "tools/engine/replay/input_states.hpp"
+#include "tools/engine/verdict/confidence.hpp"
 
 namespace orrery::tools {
 

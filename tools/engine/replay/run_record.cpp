@@ -10,7 +10,7 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/engine/campaign/cause.hpp"
+#include "tools/engine/signature/cause.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/world/world.hpp"
 #include "tools/engine/shrink/candidate.hpp"

@@ -8,16 +8,16 @@
 #include "sim/faults/budget.hpp"
 #include "sim/plan/fault_kinds.hpp"
 #include "sim/world/citations.hpp"
-#include "tools/engine/campaign/cause.hpp"
-#include "tools/engine/campaign/likeness.hpp"
+#include "tools/engine/signature/cause.hpp"
+#include "tools/engine/signature/deduplication.hpp"
 
 namespace orrery::tools {
 
 bool is_alike(std::string_view claim, const Nature& found, const Nature& other) {
   // The event in which a program fails says nothing about the cause, but its output does. An assertion names its cause.
-  if (!found.signature.empty() && !other.signature.empty()) {
-    if (!is_assertion(claim) && found.signature != other.signature) return false;
-  } else if (!campaign::look_alike(claim, found.trail, other.trail)) {
+  if (!found.output.empty() && !other.output.empty()) {
+    if (!is_assertion(claim) && found.output != other.output) return false;
+  } else if (!campaign::look_alike(claim, found.signature, other.signature)) {
     return false;
   }
   if ((other.under_fault && !found.under_fault) || (other.over_budget && !found.over_budget) ||
@@ -31,7 +31,7 @@ bool is_alike(std::string_view claim, const Nature& found, const Nature& other) 
 }
 
 void NatureObserver::on_event(const sim::World& world, const sim::Event& event) {
-  trail_.on_event(world, event);
+  signature_.on_event(world, event);
   if (std::exchange(has_new_fault_, false) && !sim::servers_within_budget(world, plan_)) nature_.over_budget = true;
 }
 
@@ -45,7 +45,7 @@ void NatureObserver::on_fault(const sim::World&, const FaultNote& note) {
 }
 
 void NatureObserver::on_violation(const sim::World& world, const sim::Violation& violation) {
-  trail_.on_violation(world, violation);
+  signature_.on_violation(world, violation);
   const auto is_down = [&](NodeId node) { return world.node(node).status == sim::Status::crashed; };
   nature_.left_down = plan_.system->runs_programs && std::ranges::any_of(plan_.system_setup.servers, is_down);
   nature_.reason = violation.cites.reason;
@@ -54,10 +54,10 @@ void NatureObserver::on_violation(const sim::World& world, const sim::Violation&
   nature_.reason = sim::citations_of(world, violation).reason;
 }
 
-Nature NatureObserver::nature(std::string_view signature) const {
+Nature NatureObserver::nature(std::string_view output) const {
   Nature nature = nature_;
-  nature.trail = trail_.trail();
-  nature.signature = signature;
+  nature.signature = signature_.signature();
+  nature.output = output;
   return nature;
 }
 

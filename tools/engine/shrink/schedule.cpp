@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "sim/world/world.hpp"

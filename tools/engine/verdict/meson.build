@@ -1,7 +1,14 @@
-# The tally, from which every command takes its verdict, and the main measurements.
+# The record of a run, the sums of records, and the verdict that every command takes from them.
 verdict_sources = files(
+  'conclusion.cpp',
+  'confidence.cpp',
+  'coverage_points.cpp',
   'distribution.cpp',
   'measurements.cpp',
+  'packed_numbers.cpp',
+  'raft_activity_tally.cpp',
+  'record.cpp',
+  'report.cpp',
   'tally.cpp',
   'tally_json.cpp',
 )

@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/measure/running_statistics.hpp"
 #include "sim/plan/bind_names.hpp"
 #include "sim/plan/syscall_trigger.hpp"
@@ -77,7 +77,7 @@ void review_fields(sim::Plan plan, RunNotes& notes) {
 }
 
 void waive_inapplicable_faults(const sim::World& world, RunNotes& notes) {
-  const std::vector<sim::Action>& faults = sim::director_of(world).plan().faults;
+  const std::vector<sim::Action>& faults = sim::driver_of(world).plan().faults;
   for (std::size_t i = 0; i < faults.size(); ++i) {
     const sim::Action& action = faults[i];
     const sim::Faults::ActionState& state = sim::faults_of(world).actions()[i];

@@ -12,7 +12,7 @@
 #include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/world/world.hpp"
 #include "tools/intercept/checks/answer_service.hpp"
 #include "tools/intercept/checks/assertion_checker.hpp"
@@ -207,9 +207,9 @@ Parts bind(const SystemSetup& setup) {
     for (const Hang& hang : hangs)
       park->notes().hint(hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
     const auto& simulated = dynamic_cast<const sim::World&>(world);
-    review_fields(sim::director_of(simulated).plan(), park->notes());
+    review_fields(sim::driver_of(simulated).plan(), park->notes());
     waive_inapplicable_faults(simulated, park->notes());
-    raft->list_obligations(sim::director_of(simulated).plan(), park->notes().writer());
+    raft->list_obligations(sim::driver_of(simulated).plan(), park->notes().writer());
     park->notes().remark(world, !sim::faults_of(simulated).actions().empty(), remarks);
     for (const NodeId driver : park->coordinator().unfinished_drivers())
       remarks.warnings.push_back(unfinished_driver_text(world, driver));

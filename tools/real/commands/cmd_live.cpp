@@ -119,7 +119,7 @@ int live_command(Console& console, const LiveOptions& options) {
     throw BadInput(failure.what());
   }
   Reported real = reported_of(plan, run.result);
-  real.story = files.story(run.result);
+  real.summary = files.summary(run.result);
   const live::Beside beside = live::beside(plan, run.result, simulated_runs(plan, options.seeds));
   if (options.json)
     console.out << live_report(real, run, beside).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';

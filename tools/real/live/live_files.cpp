@@ -21,7 +21,7 @@ LiveFiles::LiveFiles(const sim::Plan& plan, tools::Overrides overrides, Paths pa
   tools::check_output(paths_.trace, tools::OutputKind::trace);
   tools::check_output(paths_.history, tools::OutputKind::history);
   const Showing showing = showing_of(*plan_.system);
-  if (plan_.duration <= std::chrono::minutes(1)) observers_.push_back(&story_.emplace(plan_));
+  if (plan_.duration <= std::chrono::minutes(1)) observers_.push_back(&summary_.emplace(plan_));
   if (!paths_.trace.empty()) {
     trace_file_.emplace(paths_.trace, tools::OutputKind::trace);
     const trace::TraceOrigin origin{tools::build_name(), plan_.seed, tools::settings_of(overrides_), showing, true};
@@ -41,10 +41,10 @@ LiveFiles::LiveFiles(const sim::Plan& plan, tools::Overrides overrides, Paths pa
   observers_.push_back(&recorder_.emplace(plan_, showing, keep, trace::Reach{.events = tools::drawn_events_most}));
 }
 
-std::vector<tools::RunStory::Line> LiveFiles::story(const sim::RunResult& result) {
-  if (!story_) return {};
-  story_->finish(result);
-  return story_->lines();
+std::vector<tools::RunSummary::Line> LiveFiles::summary(const sim::RunResult& result) {
+  if (!summary_) return {};
+  summary_->finish(result);
+  return summary_->lines();
 }
 
 void LiveFiles::finish(const sim::RunResult& result, tools::Console& console) {

@@ -11,7 +11,7 @@
 #include "tools/base/input/loading.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/check/writer.hpp"
-#include "tools/report/results/run_story.hpp"
+#include "tools/report/results/run_summary.hpp"
 
 namespace orrery::live {
 
@@ -32,7 +32,7 @@ class LiveFiles {
 
   [[nodiscard]] const std::vector<sim::Observer*>& observers() const { return observers_; }
   /// Call once, after the run.
-  [[nodiscard]] std::vector<tools::RunStory::Line> story(const sim::RunResult& result);
+  [[nodiscard]] std::vector<tools::RunSummary::Line> summary(const sim::RunResult& result);
   void finish(const sim::RunResult& result, tools::Console& console);
 
  private:
@@ -41,7 +41,7 @@ class LiveFiles {
   const sim::Plan& plan_;
   tools::Overrides overrides_;
   Paths paths_;
-  std::optional<tools::RunStory> story_;
+  std::optional<tools::RunSummary> summary_;
   std::optional<tools::OutputFile> trace_file_;
   std::optional<trace::TraceWriter> trace_;
   std::optional<tools::OutputFile> history_file_;

@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/fault_kinds.hpp"
@@ -151,7 +151,7 @@ void Stage::begin(const std::vector<sim::Observer*>& observers) {
   starts.reserve(real_.size());
   for (const NodeId node : real_) starts.push_back(boot(node));
   const std::shared_ptr<const sim::Plan> shared(std::shared_ptr<const sim::Plan>(), &plan_);  // it outlives the world
-  twins_.emplace(std::move(setup), std::make_unique<sim::PlanDirector>(shared, false), starts,
+  twins_.emplace(std::move(setup), std::make_unique<sim::ScenarioDriver>(shared, false), starts,
                  static_cast<Reality&>(*this), observers);
 }
 

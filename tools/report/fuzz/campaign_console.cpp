@@ -7,7 +7,7 @@
 
 #include "tools/base/console/text.hpp"
 #include "tools/base/output/output_file.hpp"
-#include "tools/report/results/fuzz_summary.hpp"
+#include "tools/report/fuzz/fuzz_summary.hpp"
 
 namespace orrery::tools {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "tools/report/fuzz/campaign_files.hpp"
-#include "tools/report/results/fuzz_progress.hpp"
+#include "tools/report/fuzz/fuzz_progress.hpp"
 #include "tools/report/results/shrink_progress.hpp"
 
 namespace orrery::tools {
@@ -20,7 +20,7 @@ class CampaignConsole final : public CampaignFiles {
   void on_warning(std::string_view text) override;
   void on_note(std::string_view text) override;
   void on_start(std::optional<std::chrono::milliseconds> time) override { seeds_.emplace(console_, time); }
-  void on_progress(const campaign::Standing& standing) override { seeds_.value().show(standing); }
+  void on_progress(const campaign::CampaignProgress& progress) override { seeds_.value().show(progress); }
   void on_failure(const campaign::SeedRecord& record) override;
   void on_seeds_done() override { seeds_.reset(); }
   void on_saved_at_once(const campaign::Report& report, const SavedFailure& saved) override;

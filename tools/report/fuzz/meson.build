@@ -2,4 +2,6 @@
 fuzz_report_sources = files(
   'campaign_console.cpp',
   'campaign_files.cpp',
+  'fuzz_progress.cpp',
+  'fuzz_summary.cpp',
 )

@@ -13,8 +13,8 @@
 #include "sim/plan/doubts.hpp"
 #include "sim/scenario/source_text.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/engine/campaign/campaign.hpp"
-#include "tools/engine/campaign/likeness.hpp"
+#include "tools/engine/fuzz/campaign.hpp"
+#include "tools/engine/signature/deduplication.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
 #include "tools/report/verdict/junit_xml.hpp"
 #include "tools/report/verdict/tally_text.hpp"
@@ -44,7 +44,7 @@ Case case_of(const Report& report, std::uint64_t scenario, std::string name) {
     if (result.message.empty()) result.message = fmt::format("seed {}: {}", group.seed, group.failure.evidence);
     result.text += fmt::format("{}{}\n  {} of {} seeds, for example seed {}\n  {}\n", group.known ? "known: " : "", id,
                                group.seeds, seeds_run_beside(report, group), group.seed, group.failure.evidence);
-    for (const std::string& part : group.failure.trail) result.text += fmt::format("  - {}\n", part);
+    for (const std::string& part : group.failure.signature) result.text += fmt::format("  - {}\n", part);
     for (const Remarks::Output& output : group.failure.last_lines)
       for (const std::string& line : output.lines) result.text += fmt::format("  {} | {}\n", output.node, line);
     if (!group.reproduction.file.empty()) result.text += fmt::format("  orrery run {}\n", group.reproduction.file);
@@ -100,7 +100,7 @@ Case limit_case(const Report& report, std::uint64_t scenario, const std::string&
   Case one{"limit " + statistic};
   for (const auto& [id, group] : report.groups) {
     if (group.failure.claim != "expectation" || !failed_here(report, group, scenario)) continue;
-    if (group.failure.trail == std::vector{"stat " + statistic})
+    if (group.failure.signature == std::vector{"stat " + statistic})
       return {one.name, group.known ? Verdict::skipped : Verdict::failed, group.failure.evidence};
     one = {one.name, Verdict::skipped, "another expectation failed first"};
   }

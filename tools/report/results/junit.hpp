@@ -6,8 +6,8 @@
 #include <ctime>
 #include <string>
 
-#include "tools/engine/campaign/report.hpp"
 #include "tools/engine/run/run_scenario.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::campaign {
 

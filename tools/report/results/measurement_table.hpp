@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/engine/campaign/report.hpp"
 #include "tools/engine/run/run_scenario.hpp"
 #include "tools/engine/verdict/measurements.hpp"
+#include "tools/engine/verdict/report.hpp"
 #include "tools/report/results/report_json.hpp"
 
 namespace orrery::tools {

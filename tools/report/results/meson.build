@@ -1,7 +1,5 @@
 # Reports on runs, as text and as JSON.
 reports_sources = files(
-  'fuzz_progress.cpp',
-  'fuzz_summary.cpp',
   'glossary.cpp',
   'junit.cpp',
   'markdown.cpp',
@@ -13,11 +11,11 @@ reports_sources = files(
   'recheck_report.cpp',
   'report_json.cpp',
   'report_text.cpp',
-  'run_story.cpp',
+  'run_summary.cpp',
   'saved_steps.cpp',
   'shrink_progress.cpp',
   'shrink_report.cpp',
   'standard_terms.cpp',
-  'story_output.cpp',
+  'summary_output.cpp',
   'world_view.cpp',
 )

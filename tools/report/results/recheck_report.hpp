@@ -5,7 +5,7 @@
 #include <string>
 
 #include "tools/base/console/console.hpp"
-#include "tools/engine/replay/recheck.hpp"
+#include "tools/engine/fuzz/recheck.hpp"
 
 namespace orrery::tools {
 

@@ -7,7 +7,7 @@
 
 #include "sim/trace/json_value.hpp"
 #include "tools/engine/run/run_scenario.hpp"
-#include "tools/report/results/run_story.hpp"
+#include "tools/report/results/run_summary.hpp"
 
 namespace orrery::tools {
 
@@ -18,7 +18,7 @@ struct Reported {
   PlanResult result;
   std::string reproduce;
   std::string draw{};                   ///< the command that draws it; empty: it is no single run
-  std::vector<RunStory::Line> story{};  ///< likewise, for people
+  std::vector<RunSummary::Line> summary{};  ///< likewise, for people
   bool idle_mutants = false;            ///< mutants are on, and the run is the one without them
   Json replay{};                        ///< how the run compares with that of a saved failure; null: it is no replay
 };

@@ -53,9 +53,9 @@ std::string title(const Console& console, const PlanResult& result) {
                      console.painted(Paint::faint, fmt::format("{}, {}", visible(label_of(*result.plan)), seeds)));
 }
 
-void write_story(Paragraph& paragraph, const std::vector<RunStory::Line>& story, bool is_verbose) {
+void write_key_events(Paragraph& paragraph, const std::vector<RunSummary::Line>& summary, bool is_verbose) {
   std::size_t omitted = 0;
-  for (const RunStory::Line& line : story) {
+  for (const RunSummary::Line& line : summary) {
     if (line.is_leading || is_verbose)
       paragraph.line(print_duration(round_ms(line.at)), visible(line.text));
     else
@@ -291,7 +291,7 @@ void write_paragraph(Console& console, const Reported& reported, bool with_measu
   }
   write_warnings(console, paragraph, result);
   write_expectations(console, paragraph, result);
-  write_story(paragraph, reported.story, console.verbosity > 0);
+  write_key_events(paragraph, reported.summary, console.verbosity > 0);
   write_run(paragraph, result, console.verbosity > 0);
   if (result.pct && result.pct->chains == 0)
     paragraph.line("WARNING", std::string(idle_pct_warning));
@@ -304,7 +304,7 @@ void write_paragraph(Console& console, const Reported& reported, bool with_measu
   if (result.outcome == sim::RunOutcome::pass) write_obligations(paragraph, result.tally, console.verbosity > 0);
   write_operations(paragraph, result);
   write_failed_operations(paragraph, result);
-  if (reported.story.empty() || console.verbosity > 0) write_faults(paragraph, result);
+  if (reported.summary.empty() || console.verbosity > 0) write_faults(paragraph, result);
   if (result.verified) paragraph.line("digest", to_string(result.digest) + " (ran twice: same digest)");
   if (console.verbosity > 0) write_details(paragraph, result);
   if (reported.idle_mutants)

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/trace/json_value.hpp"
 #include "sim/world/world.hpp"

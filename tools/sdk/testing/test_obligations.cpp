@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "tools/sdk/testing/unsimulated_calls.hpp"
 
 // These functions have an address only if their framework is part of the program.
@@ -87,7 +87,7 @@ void list_property(const Property& property, const sim::ClaimReport& claim, bool
 }  // namespace
 
 void list_obligations_of_run(const TestDefinition& test, const sim::World& world, sim::ObligationWriter& list) {
-  const sim::Plan& plan = sim::director_of(world).plan();
+  const sim::Plan& plan = sim::driver_of(world).plan();
   const std::vector<sim::ClaimReport> claims = world.claims();
   list_definition(test, list);
   if (has_abandoned_check(world))

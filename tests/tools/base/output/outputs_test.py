@@ -497,7 +497,7 @@ class Sources(unittest.TestCase):
         "base/output/": "the owner",
         "base/console/browser.cpp": "the directory for the pages of `orrery play`",
         "dev/": "benchmarks",
-        "engine/campaign/folder_lock.cpp": "a lock file",
+        "engine/fuzz/directory_lock.cpp": "a lock file",
         "engine/explore/spilling_memory.cpp": "an unlinked temporary file",
         "intercept/containers/": "the files of nodes",
         "intercept/debug/gdb_connection.cpp": "a socket",

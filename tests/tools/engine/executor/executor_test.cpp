@@ -9,7 +9,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/tools/engine/campaign/planted.hpp"
+#include "tests/tools/engine/fuzz/planted.hpp"
 #include "tests/tools/program.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/outputs.hpp"

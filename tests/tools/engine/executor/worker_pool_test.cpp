@@ -149,7 +149,7 @@ TEST_CASE("a run whose simulated time advances is slow, and no hang unless the l
     all.second_chance = false;
     WorkerPool pool(all, [step](std::string_view) {
       for (std::clock_t ticks = 0; ticks < CLOCKS_PER_SEC; ticks = std::clock())
-        sim::whereabouts->now = step * (ticks * 100 / CLOCKS_PER_SEC);
+        sim::crash_context->now = step * (ticks * 100 / CLOCKS_PER_SEC);
       return std::string();
     });
     pool.submit("run");

@@ -28,7 +28,7 @@ std::vector<tools::SearchLimits> exhaustive_modes() {
 }
 
 bench::PlainResult every_run(const tools::SearchStart& start) {
-  return bench::search_every_run(start.world, start.budget, start.likeness.timeless, runs_max);
+  return bench::search_every_run(start.world, start.budget, start.equivalence.timeless, runs_max);
 }
 
 /// Forbids something that a run can observe, and expects a counterexample that replays.

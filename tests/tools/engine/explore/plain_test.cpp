@@ -41,11 +41,11 @@ struct Seen {
 };
 
 /// As Successor::look.
-std::uint32_t look_of(const sim::World& world, const explore::Likeness& likeness) {
-  const explore::Renamings renamings(likeness.exchanged);
+std::uint32_t look_of(const sim::World& world, const explore::StateEquivalence& equivalence) {
+  const explore::Renamings renamings(equivalence.exchanged);
   std::vector<std::uint64_t> lanes(renamings.count());
   for (std::uint32_t i = 0; i < world.node_count(); ++i) {
-    explore::LaneDigest face(likeness, renamings);
+    explore::LaneDigest face(equivalence, renamings);
     face.node({i});
     if (world.up({i})) world.node({i}).face.visit_with(face);
     for (std::size_t lane = 0; lane < lanes.size(); ++lane) lanes[lane] += face.lanes()[lane];
@@ -53,15 +53,15 @@ std::uint32_t look_of(const sim::World& world, const explore::Likeness& likeness
   return static_cast<std::uint32_t>(*std::ranges::min_element(lanes));
 }
 
-Seen searched(const SearchStart& start, const explore::Likeness& likeness, explore::Order order = {},
+Seen searched(const SearchStart& start, const explore::StateEquivalence& equivalence, explore::Order order = {},
               std::uint64_t memory = 1U << 30U) {
   explore::Expander expander(
-      start.world, start.budget, likeness, memory,
+      start.world, start.budget, equivalence, memory,
       order == explore::Order::breadth ? explore::Reduction::sleep_sets : explore::Reduction::none);
   explore::Search search(order, std::numeric_limits<std::uint32_t>::max(), expander.root_digest(),
                          *std::pmr::new_delete_resource());
   Seen seen;
-  seen.looks.insert(look_of(start.world, likeness));
+  seen.looks.insert(look_of(start.world, equivalence));
   while (!search.failure()) {
     const std::optional<explore::Job> job = search.next_job();
     if (!job) break;
@@ -77,8 +77,8 @@ Seen searched(const SearchStart& start, const explore::Likeness& likeness, explo
 Seen searched_plainly(const SearchStart& start, bool with_looks) {
   Seen seen;
   const bench::PlainResult plain =
-      bench::plain_search(start.world, start.budget, start.likeness.timeless, 300'000, [&](const sim::World& world) {
-        if (with_looks) seen.looks.insert(look_of(world, start.likeness));
+      bench::plain_search(start.world, start.budget, start.equivalence.timeless, 300'000, [&](const sim::World& world) {
+        if (with_looks) seen.looks.insert(look_of(world, start.equivalence));
       });
   REQUIRE((plain.exhausted || plain.fails_after));
   seen.states = plain.states;
@@ -119,13 +119,13 @@ TEST_CASE("small systems have the same observable states as in the unoptimized s
   for (const Small& small : systems) {
     INFO(small.system, " ", small.budget, small.more);
     const SearchStart start = start_for(small.system, small.budget, small.more);
-    const Seen own = searched(start, start.likeness);
+    const Seen own = searched(start, start.equivalence);
     const Seen plain = searched_plainly(start, true);
     CHECK_FALSE(own.fails_after);
     CHECK_FALSE(plain.fails_after);
     CHECK(plain.looks.size() > 4);
     // The unoptimized search ignores time, so it merges states that differ.
-    if (start.likeness.timeless)
+    if (start.equivalence.timeless)
       CHECK(own.looks == plain.looks);
     else
       CHECK(std::ranges::includes(own.looks, plain.looks));
@@ -135,7 +135,7 @@ TEST_CASE("small systems have the same observable states as in the unoptimized s
 TEST_CASE("two candidates that never time out again are a deadlock") {
   const auto fails_after = [](const std::string& mutants) {
     const SearchStart start = start_for(raft_of(2), R"("terms": 2, "instant_disks": true)", mutants);
-    return searched(start, start.likeness).fails_after;
+    return searched(start, start.equivalence).fails_after;
   };
   CHECK(fails_after(R"(, "mutants": ["raft.candidate_waits_forever"])") == 3U);  // two timeouts, and a wait
   CHECK_FALSE(fails_after(""));
@@ -151,7 +151,7 @@ TEST_CASE("each Raft mutant gets the unoptimized search's verdict and an equally
       INFO(mutant.name, " ", budget);
       SearchStart start = start_for(raft_of(2), budget, fmt::format(R"(, "mutants": ["{}"])", mutant.name));
       start.budget.finds_deadlocks = false;  // the plain search checks only invariants
-      const Seen own = searched(start, start.likeness);
+      const Seen own = searched(start, start.equivalence);
       CHECK(own.fails_after == searched_plainly(start, false).fails_after);
       if (own.fails_after) refuted.insert(mutant.name);
     }
@@ -161,15 +161,15 @@ TEST_CASE("each Raft mutant gets the unoptimized search's verdict and an equally
 
 TEST_CASE("three servers have ten times fewer states than in the unoptimized search" * tier::slow()) {
   const SearchStart start = start_for(raft_of(3), "");
-  CHECK(searched(start, start.likeness).states * 10 < searched_plainly(start, false).states);
+  CHECK(searched(start, start.equivalence).states * 10 < searched_plainly(start, false).states);
 }
 
 TEST_CASE("the states are the same in any search order and when the cache is cleared repeatedly") {
   const SearchStart start = start_for(raft_of(3), "");
-  const Seen by_breadth = searched(start, start.likeness);
-  CHECK(searched(start, start.likeness, explore::Order::breadth, 0).states == by_breadth.states);
-  CHECK(searched(start, start.likeness, explore::Order::depth).looks == by_breadth.looks);
-  CHECK(searched(start, start.likeness, explore::Order::novelty).looks == by_breadth.looks);
+  const Seen by_breadth = searched(start, start.equivalence);
+  CHECK(searched(start, start.equivalence, explore::Order::breadth, 0).states == by_breadth.states);
+  CHECK(searched(start, start.equivalence, explore::Order::depth).looks == by_breadth.looks);
+  CHECK(searched(start, start.equivalence, explore::Order::novelty).looks == by_breadth.looks);
 }
 
 TEST_CASE("a message of a node to itself is a step that a scenario can have") {
@@ -182,7 +182,7 @@ TEST_CASE("a message of a node to itself is a step that a scenario can have") {
   world.drop_in_flight(request.id);
   world.inject(request.from, request.from, message, world.now());
   const std::vector<explore::Choice> first_move{explore::choice_of(0, 0)};
-  const auto acts = explore::Expander(world, start.budget, start.likeness, 0).acts_of(first_move);
+  const auto acts = explore::Expander(world, start.budget, start.equivalence, 0).acts_of(first_move);
   Json file = start.document;
   file["steps"].push_back(step_for(start.plan, acts.at(0)));
   CHECK(file["steps"].back()["deliver"] == fmt::format("RequestVote all->{}", world.name(request.from)));
@@ -198,7 +198,7 @@ TEST_CASE("a checker's own state distinguishes otherwise equal states") {
     for (int i = 0; i < syncs; ++i) world.step(world.first_pending()->id);
     world.crash({0}, syncs == 0 ? sim::Lose::nothing : sim::Lose::unsynced);
     world.restart({0});
-    return std::pair(world.state_digest(), explore::Expander(world, start.budget, start.likeness, 0).root_digest());
+    return std::pair(world.state_digest(), explore::Expander(world, start.budget, start.equivalence, 0).root_digest());
   };
   CHECK(digests_after(0).first == digests_after(1).first);
   CHECK(digests_after(0).second != digests_after(1).second);

@@ -37,8 +37,8 @@ Compared compared(const std::string& members, std::uint64_t most_states) {
   const SearchStart start = start_with(members);
   constexpr std::uint64_t memory = 1U << 28U;
   constexpr std::uint32_t any_depth = std::numeric_limits<std::uint32_t>::max();
-  explore::Expander one_order(start.world, start.budget, start.likeness, memory, explore::Reduction::sleep_sets);
-  explore::Expander both_orders(start.world, start.budget, start.likeness, memory, explore::Reduction::none);
+  explore::Expander one_order(start.world, start.budget, start.equivalence, memory, explore::Reduction::sleep_sets);
+  explore::Expander both_orders(start.world, start.budget, start.equivalence, memory, explore::Reduction::none);
   explore::Search reduced({}, any_depth, one_order.root_digest(), *std::pmr::new_delete_resource());
   explore::Search full({}, any_depth, both_orders.root_digest(), *std::pmr::new_delete_resource());
   const auto standing = [](const explore::Search& search) {
@@ -103,7 +103,7 @@ TEST_CASE("with partial-order reduction a property of several nodes is violated 
 TEST_CASE("two transitions are independent only if both orders were seen, and a search takes both") {
   using explore::Outcome;
   const SearchStart start = start_with(R"("system": {"kind": "raft", "nodes": 2})");
-  const explore::Situations situations(start.world, start.budget, start.likeness);
+  const explore::Situations situations(start.world, start.budget, start.equivalence);
   // From situation 0, move 1 leads to 1 and move 2 to 2; both together lead to 3.
   const Outcome first{.move = 1, .situation = 1};
   const Outcome second{.move = 2, .situation = 3};

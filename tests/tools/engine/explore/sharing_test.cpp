@@ -34,8 +34,8 @@ Searched searched(const std::string& members, std::uint32_t count, explore::Move
   const std::string text = fmt::format(R"({{"name": "small", "duration": "1s", {}}})", members);
   const SearchStart start = start_of(scenario::load_scenarios("small.json", text, catalog()).front(), {});
   constexpr std::uint64_t memory = 1U << 28U;
-  std::array expanders{explore::Expander(start.world, start.budget, start.likeness, memory),
-                       explore::Expander(start.world, start.budget, start.likeness, memory)};
+  std::array expanders{explore::Expander(start.world, start.budget, start.equivalence, memory),
+                       explore::Expander(start.world, start.budget, start.equivalence, memory)};
   if (exchange != nullptr)
     for (explore::Expander& each : expanders) each.share_through(*exchange);
   explore::Search search({}, std::numeric_limits<std::uint32_t>::max(), expanders.front().root_digest(),

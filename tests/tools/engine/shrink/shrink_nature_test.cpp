@@ -35,9 +35,9 @@ TEST_CASE("liveness failures are distinguished by their cause, not by the node")
 }
 
 TEST_CASE("failures of a binary are distinguished by their whole signature, except those of an assertion") {
-  const Nature lost{.trail = {"timer"}, .signature = "the final check found a lost order"};
-  const Nature doubled{.trail = {"timer"}, .signature = "the final check found a doubled order"};
-  const Nature lost_at_message{.trail = {"deliver Segment"}, .signature = lost.signature};
+  const Nature lost{.signature = {"timer"}, .output = "the final check found a lost order"};
+  const Nature doubled{.signature = {"timer"}, .output = "the final check found a doubled order"};
+  const Nature lost_at_message{.signature = {"deliver Segment"}, .output = lost.output};
   CHECK(is_alike("programs.runs_on", lost, lost_at_message));
   CHECK_FALSE(is_alike("programs.runs_on", lost, doubled));
   CHECK(is_alike("assert: orders", lost, doubled));

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "tools/base/console/console.hpp"
-#include "tools/engine/campaign/seeds.hpp"
+#include "tools/engine/fuzz/seeds.hpp"
 #include "tools/teach/labs/grader/grade.hpp"
 
 namespace orrery::labs {

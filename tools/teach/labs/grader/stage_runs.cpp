@@ -14,9 +14,9 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/formatting.hpp"
-#include "tools/engine/campaign/run_seed.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/run/run_seed.hpp"
 #include "tools/engine/shrink/story.hpp"
 
 namespace orrery::labs {

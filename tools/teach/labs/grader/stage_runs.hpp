@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/scenario/load.hpp"
-#include "tools/engine/campaign/seeds.hpp"
+#include "tools/engine/fuzz/seeds.hpp"
 #include "tools/teach/labs/grader/grade.hpp"
 
 namespace orrery::labs {

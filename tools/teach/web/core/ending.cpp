@@ -5,7 +5,7 @@
 #include <string>
 
 #include "algorithms/process/enum_names.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/trace/reading.hpp"
 #include "tools/teach/web/core/questions.hpp"
 
@@ -44,7 +44,7 @@ Json ending_json(Timeline& timeline) {
   const sim::World& world = timeline.at(last);
   const sim::Plan& plan = timeline.plan();
   std::vector<sim::ClaimReport> claims = world.claims();
-  const auto& written = sim::director_of(world).written();
+  const auto& written = sim::driver_of(world).written();
   for (std::size_t i = 0; i < written.size(); ++i)
     claims.push_back({{plan.written_claims[i].id, plan.written_claims[i].claim_kind(), "defined in the scenario"},
                       written[i].checks,

@@ -27,7 +27,7 @@ nlohmann::ordered_json futures_json(const sim::Plan& plan, const std::string& te
   const explore::Budget budget =
       tools::budget_of(original.value("explore", nlohmann::ordered_json::object()), world, {});
 
-  explore::Expander expander(world, budget, explore::likeness_of(world, budget, false), memory);
+  explore::Expander expander(world, budget, explore::equivalence_of(world, budget, false), memory);
   explore::Search search(explore::Order::breadth, std::numeric_limits<std::uint32_t>::max(), expander.root_digest(),
                          *std::pmr::new_delete_resource());
   while (!search.failure() && search.states() < most_states) {

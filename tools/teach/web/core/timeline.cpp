@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "algorithms/process/ensure.hpp"
-#include "sim/faults/plan_director.hpp"
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/trace/run_header.hpp"
 
 namespace orrery::web {
@@ -71,7 +71,7 @@ void Timeline::add_stop() {
 }
 
 void Timeline::watch_questions() {
-  const std::vector<sim::QuestionState>& states = sim::director_of(front_->world).questions();
+  const std::vector<sim::QuestionState>& states = sim::driver_of(front_->world).questions();
   for (std::size_t i = 0; i < question_stops_.size(); ++i) {
     QuestionStops& stops = question_stops_[i];
     if (states[i].came_true && !stops.came_true) stops.came_true = front_->stop;

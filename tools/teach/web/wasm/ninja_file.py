@@ -21,7 +21,7 @@ def below(directory: str, names: str) -> list[str]:
 # it is large. Private names must not collide within it. The linker keeps the first copy of an inline function, so the
 # units where runs spend their time come first. It leaves out what is not called.
 UNITS = {
-    "sim": ("-O2", ["algorithms/process", *below("sim", "faults plan run world")]),
+    "sim": ("-O2", ["algorithms/process", *below("sim", "driver faults plan run scripting world")]),
     "sim_checks": ("-O2", ["algorithms/spec", *below("sim", "history language measure search")]),
     "raft": ("-O2", below("algorithms", "kv raft")),
     "explore": ("-O2", ["sim/explore", "tools/engine/explore/frozen"]),
@@ -32,7 +32,7 @@ UNITS = {
     "trace": ("-Os", ["sim/trace"]),
     "base": ("-Oz", ["sim/scenario", *below("tools/base", "console input output")]),
     "render": ("-Oz", ["tools/render"]),
-    "engine": ("-Oz", below("tools/engine", "executor verdict campaign run replay shrink/act_steps")),
+    "engine": ("-Oz", below("tools/engine", "executor signature verdict run replay shrink/act_steps")),
     "cli": ("-Oz", ["algorithms/catalog", *below("tools/report", "verdict results runs diagrams"),
                     *below("tools/cli/commands", "cli cmd_describe cmd_draw cmd_list cmd_run cmd_validate"),
                     "tools/cli/commands/debug_options"]),

@@ -1,0 +1,54 @@
+// Exposure notes how faults, load and checks overlap in a run, which is the evidence for a pass. It reads the world's
+// counters only when a period with faults begins or ends. A component of the fault injector.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "algorithms/process/doubt.hpp"
+#include "sim/driver/written_claims.hpp"
+#include "sim/faults/faults.hpp"
+
+namespace orrery::sim {
+
+/// The operations of workloads and scripts, and those of the system's own clients.
+[[nodiscard]] LoadCounts load_so_far(const World& world);
+/// How often properties that can be violated were evaluated, except those in System::generic_claims.
+[[nodiscard]] std::uint64_t checks_so_far(const World& world, const WrittenClaims& written);
+
+class Exposure {
+ public:
+  /// Call after every event in which a fault may have started or ended.
+  void follow(const World& world, const Faults& faults, const WrittenClaims& written) {
+    if (faults.tally() != seen_) note_change(world, faults, written);
+  }
+  /// Call instead of follow() for the faults that start before any node boots.
+  void begin(const Faults& faults);
+
+  /// Whether a fault with an effect was in force at some time between the first operation and the last.
+  [[nodiscard]] bool has_met_load(const World& world, const Faults& faults) const;
+  /// The part of checks_so_far() that came after the start of the first fault with an effect.
+  [[nodiscard]] std::uint64_t checks_after_fault(const World& world, const Faults& faults,
+                                                 const WrittenClaims& written) const;
+
+ private:
+  /// Each fault has its own, because only the end of the run tells which had an effect.
+  struct Readings {
+    std::uint64_t fired = 0;
+    std::optional<std::uint64_t> checks_before;    ///< its first start
+    std::optional<std::uint64_t> attempts_before;  ///< its first start that was not over before the load began
+  };
+
+  void note_change(const World& world, const Faults& faults, const WrittenClaims& written);
+  /// `checks` is called only when a fault has started for the first time.
+  void note(const Faults& faults, std::uint64_t attempts, const std::function<std::uint64_t()>& checks);
+  [[nodiscard]] std::optional<std::uint64_t> earliest(std::optional<std::uint64_t> Readings::*reading,
+                                                      const World& world, const Faults& faults) const;
+
+  Faults::Tally seen_;
+  std::vector<Readings> readings_;  // in the order of Plan::faults
+};
+
+}  // namespace orrery::sim

@@ -1,0 +1,35 @@
+// ObligationCollector: a finished run and its list of obligations, as the parts that add to that list share them.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "sim/plan/doubts.hpp"
+#include "sim/plan/plan.hpp"
+#include "sim/run/run.hpp"
+#include "sim/world/world.hpp"
+
+namespace orrery::sim {
+
+struct ObligationCollector {
+  const Plan& plan;
+  const World& world;
+  RunResult& result;
+  ObligationWriter list{result.remarks.obligations, plan.system_setup.stances};
+  std::string stalled{};  ///< the ID of the first liveness property that did not come true
+
+  /// What is rare by design is asked of many seeds, not of one. A strict scenario asks for everything.
+  [[nodiscard]] bool owes_rare_things() const { return plan.is_fuzzed || plan.runs > 1 || plan.is_strict; }
+  /// Raises the level, which dismissing the doubt cannot undo unless the scenario is strict.
+  void require(Obligation& obligation) const;
+
+  // These return an ID that may serve as a cause, or nothing.
+  [[nodiscard]] std::string first_open(std::initializer_list<std::string_view> ids) const;
+  [[nodiscard]] std::string first_open_about(std::string_view topic) const;
+  [[nodiscard]] std::string_view lack_of_load() const;
+};
+
+[[nodiscard]] bool breaks_something(const Action& action);
+
+}  // namespace orrery::sim

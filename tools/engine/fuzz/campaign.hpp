@@ -1,0 +1,101 @@
+// A campaign: every seed of every scenario, in worker processes, added to one report in the order of the seeds, so that
+// nothing in it depends on which process was how fast. Whatever ends it early ends it after a seed: the report is of
+// all seeds up to there. `guided` makes as many attempts as there are seeds, a generation after the other, with a
+// search of its own for each scenario.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "sim/scenario/load.hpp"
+#include "sim/search/guided.hpp"
+#include "sim/search/strategy.hpp"
+#include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/fuzz/seeds.hpp"
+#include "tools/engine/run/run_seed.hpp"
+#include "tools/engine/verdict/record.hpp"
+#include "tools/engine/verdict/report.hpp"
+
+namespace orrery::campaign {
+
+struct CampaignLimits {
+  tools::WorkerLimits workers;
+  SeedLimits seed;
+  sim::Strategy strategy{};
+  std::optional<std::chrono::milliseconds> time{};  ///< no seed begins later, and those that run are ended soon after
+  std::optional<std::uint64_t> failures{};          ///< it ends with the seed that makes them so many
+  std::function<bool(const Failure&)> is_known{};   ///< of which failures `failures` does not speak; empty: of all
+  /// What the process of a seed does behind its run, and adds to its record; empty: nothing.
+  std::function<void(const scenario::Scenario&, SeedRecord&)> look_further{};
+  std::chrono::milliseconds spent{};  ///< on the seeds from before a resume
+
+  [[nodiscard]] tools::RunSpec spec_of(const sim::Plan& plan, const sim::Attempt& attempt) const;
+};
+
+/// The usual limits for the processes that run seeds. `time`: the CPU time for one simulated second.
+[[nodiscard]] tools::WorkerLimits seed_workers(unsigned jobs,
+                                               std::chrono::milliseconds time = std::chrono::seconds(60));
+
+/// How far a campaign is.
+struct CampaignProgress {
+  std::uint64_t done = 0;             ///< seeds in the report; of several scenarios each counts
+  std::optional<std::uint64_t> of{};  ///< nothing: it ends by the clock
+  std::uint64_t failures = 0;
+};
+
+class Campaign {
+ public:
+  /// REQUIRES: `scenarios` outlive it, and the strategy has no objection to them; `report` is of them, see
+  /// begin_report().
+  Campaign(const std::vector<scenario::Scenario>& scenarios, Seeds seeds, Shard shard, CampaignLimits limits,
+           Report& report);
+
+  /// Takes over what an earlier campaign has done, in the order in which it was done. Call before run().
+  void resume(const std::vector<SeedRecord>& done);
+  /// Runs what is left. `added` hears of each record when it is in the report; `waiting` is called several times a
+  /// second. A seed whose picks contradict each other is a crash of that seed. Interrupted, it waits for the seeds
+  /// under way, but not for long.
+  void run(const std::function<void(const SeedRecord&)>& added, const std::function<void()>& waiting);
+
+  [[nodiscard]] CampaignProgress progress() const;
+
+ private:
+  /// One run, by its number: seeds come in their order, for each seed the scenarios in theirs.
+  struct Task {
+    std::uint64_t scenario;
+    sim::Attempt attempt;
+  };
+  /// What guided knows of a scenario, and the generation under way.
+  struct Search {
+    sim::Guided guided;
+    std::vector<sim::Attempt> generation{};
+  };
+  void breed();
+  /// Nothing: there are no more, or guided does not know it yet.
+  [[nodiscard]] std::optional<Task> task_at(std::uint64_t number) const;
+  [[nodiscard]] bool enough() const;
+  void add(SeedRecord& record);
+  void report_stalled_seed();
+
+  const std::vector<scenario::Scenario>& scenarios_;
+  Seeds seeds_;
+  Shard shard_;
+  CampaignLimits limits_;
+  Report& report_;
+  std::uint64_t done_ = 0;        // runs in the report: all of a number below
+  std::uint64_t news_ = 0;        // failures among them that are not known
+  std::vector<Search> searches_;  // guided: by scenario
+  std::uint64_t bred_ = 0;        // guided: runs in the generations up to the one under way
+};
+
+/// What a report says of a scenario before a seed was run.
+[[nodiscard]] ScenarioTally empty_tally(const sim::Plan& plan);
+/// An empty report of these scenarios.
+[[nodiscard]] Report begin_report(const std::vector<scenario::Scenario>& scenarios);
+
+}  // namespace orrery::campaign

@@ -1,0 +1,162 @@
+// The format is JSON lines: a header, then a packed record (packed_record.hpp) per completed seed, and occasionally the
+// total time. A later header replaces the earlier one.
+#include "tools/engine/fuzz/journal/journal.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <stdexcept>
+#include <system_error>
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "sim/scenario/guarded_json.hpp"
+#include "tools/base/console/failure.hpp"
+#include "tools/base/input/files.hpp"
+#include "tools/base/input/plain_text.hpp"
+#include "tools/base/output/output_file.hpp"
+#include "tools/engine/fuzz/migration/journals.hpp"
+
+namespace orrery::campaign {
+namespace {
+
+constexpr std::string_view journal_schema = "orrery.journal/2";
+constexpr std::size_t most_journal = 20'000'000'000;
+constexpr std::chrono::seconds between_times{5};
+
+std::string line_of(const JournalHead& head) {
+  return trace::line_of(Json{{"schema", journal_schema},
+                             {"build", head.build},
+                             {"program", head.program},
+                             {"targets", head.targets},
+                             {"overrides", head.overrides},
+                             {"strategy", head.strategy},
+                             {"seeds", head.seeds},
+                             {"shard", head.shard},
+                             {"scenarios", head.scenarios},
+                             {"limits", head.limits},
+                             {"settings", head.settings}}) +
+         '\n';
+}
+
+std::string line_of(std::chrono::milliseconds spent) {
+  return trace::line_of(Json{{"spent_ms", spent.count()}}) + '\n';
+}
+
+JournalHead read_head(const Json& json) {
+  if (json.at("schema").get<std::string>() != journal_schema) throw std::out_of_range("the schema differs");
+  return {json.at("build").get<std::string>(),
+          json.at("targets").get<std::vector<std::string>>(),
+          json.at("overrides").get<std::vector<std::string>>(),
+          json.at("strategy").get<std::string>(),
+          json.at("seeds").get<std::string>(),
+          json.at("shard").get<std::string>(),
+          json.at("scenarios").get<std::string>(),
+          json.at("limits").get<std::vector<std::string>>(),
+          json.at("program").get<std::string>(),
+          json.at("settings").get<std::vector<std::string>>()};
+}
+
+[[noreturn]] void no_journal(const std::filesystem::path& path, std::string_view why) {
+  throw tools::BadInput(
+      fmt::format("{}: expected a campaign journal with schema \"{}\": {}", path.string(), journal_schema, why));
+}
+
+void read_line(std::string_view line, JournalMigration& migration, JournalContent& content) {
+  Json json = scenario::parse_json(line);
+  if (migration.read(json, content)) return;
+  if (content.whole == 0 || json.contains("schema")) {
+    content.head = read_head(json);
+  } else if (json.contains("spent_ms")) {
+    content.spent = std::chrono::milliseconds(json.at("spent_ms").get<std::int64_t>());
+  } else if (!content.packer.learn(json)) {
+    content.records.push_back(content.packer.read(json));
+  }
+}
+
+/// Data lost in a power failure reads as zeros, and is discarded. A UTF-16 file has its first zero byte earlier.
+void cut_at_zeros(std::string& bytes) {
+  const std::size_t zero = bytes.find('\0');
+  if (zero == 0 || (zero > 1 && bytes.starts_with('{'))) bytes.resize(std::min(zero, bytes.size()));
+}
+
+/// The campaign has checked that the file is its journal.
+std::unique_ptr<tools::OutputFile> opened_for_appending(const std::filesystem::path& path) {
+  return std::make_unique<tools::OutputFile>(path, tools::OutputKind::any,
+                                             tools::OutputOptions{.mode = tools::WriteMode::append});
+}
+
+}  // namespace
+
+std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
+  std::error_code failed;
+  if (!std::filesystem::exists(path, failed)) return std::nullopt;
+  tools::ReadBytes read = tools::read_bytes(path, most_journal);
+  if (!read.bytes) throw tools::BadInput(fmt::format("{}: {}", path.string(), read.why_not));
+  cut_at_zeros(*read.bytes);
+  const tools::PlainText plain = tools::plain_text(*read.bytes, most_journal);
+  // The last line may end within a character. The JSON parser checks the others.
+  if (plain.text.empty() && !plain.why_not.empty())
+    throw tools::BadInput(fmt::format("{}: {}", path.string(), plain.why_not));
+  const std::string& text = plain.text;
+  JournalContent content;
+  content.is_own_text = text == *read.bytes;
+  try {
+    JournalMigration migration;
+    while (content.whole < text.size()) {
+      const std::size_t end = text.find('\n', content.whole);
+      if (end == std::string::npos) break;
+      const std::string_view line = std::string_view(text).substr(content.whole, end - content.whole);
+      if (!line.empty()) read_line(line, migration, content);
+      content.whole = end + 1;
+    }
+  } catch (const Json::exception& error) {
+    no_journal(path, json_reason(error));
+  } catch (const std::out_of_range& error) {
+    no_journal(path, error.what());
+  }
+  if (content.whole == 0) return std::nullopt;
+  return content;
+}
+
+Journal::Journal(const std::filesystem::path& path, const JournalHead& head) {
+  tools::write_output(path, tools::OutputKind::any, line_of(head));
+  out_ = opened_for_appending(path);
+}
+
+Journal::Journal(const std::filesystem::path& path, const JournalContent& content, const JournalHead& head)
+    : noted_(content.spent) {
+  if (!content.is_own_text) {
+    tools::OutputFile anew(path, tools::OutputKind::any);
+    anew.write(line_of(head) + migration_lines(content));
+    for (const SeedRecord& record : content.records) anew.write(packer_.lines_of(record) + '\n');
+    anew.write(line_of(content.spent));
+    anew.commit();
+  }
+  out_ = opened_for_appending(path);
+  if (!content.is_own_text) return;
+  packer_ = content.packer;
+  if (ftruncate(out_->descriptor(), static_cast<off_t>(content.whole)) != 0) tools::refuse_unwritable(path, errno);
+  if (head != content.head) write(line_of(head));
+}
+
+void Journal::append(const SeedRecord& record, std::chrono::milliseconds spent) {
+  write(packer_.lines_of(record) + '\n');
+  if (spent - noted_ >= between_times) end(spent);
+}
+
+void Journal::end(std::chrono::milliseconds spent) {
+  noted_ = spent;
+  write(line_of(spent));
+  out_->commit();
+}
+
+void Journal::write(const std::string& lines) try {
+  out_->write(lines);
+  out_->flush();
+} catch (const tools::BadInput& error) {
+  throw tools::BadInput(
+      fmt::format("{}; the results written so far are intact, and --resume continues from them", error.what()));
+}
+
+}  // namespace orrery::campaign

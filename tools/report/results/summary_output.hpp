@@ -1,0 +1,35 @@
+// The summary of what happened in a run (run_story.hpp), as an output of the executor.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tools/engine/executor/executor.hpp"
+#include "tools/report/results/run_summary.hpp"
+
+namespace orrery::tools {
+
+class SummaryOutput final : public Output {
+ public:
+  /// `show` has the entries of the scenario's `draw.show`.
+  explicit SummaryOutput(std::vector<std::string> show = {}) : show_(std::move(show)) {}
+
+  /// Empty if the run killed its process.
+  [[nodiscard]] const std::vector<RunSummary::Line>& lines() const { return lines_; }
+
+  [[nodiscard]] sim::Observer& start(const sim::Plan& plan, Sender sender) override;
+  void finish(const sim::RunResult& result) override;
+  void receive(std::string_view bytes) override;
+
+ private:
+  std::vector<std::string> show_;
+  std::vector<RunSummary::Line> lines_;
+  // In the child:
+  std::optional<Sender> sender_;
+  std::optional<RunSummary> summary_;
+};
+
+}  // namespace orrery::tools
