@@ -23,7 +23,6 @@ struct DoubtSpec {
   std::string_view about;
   std::string_view remedy{};         ///< what to do about it, other than to promote or dismiss it
   std::string_view property{};       ///< what a promoted suspicion violates; excluding that dismisses the suspicion
-  bool fails_unless_strict = false;  ///< a suspicion that counts as promoted in a scenario without "strict"
 };
 
 /// What a scenario makes of a doubt.

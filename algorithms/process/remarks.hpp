@@ -13,8 +13,6 @@ namespace orrery {
 enum class ObligationLevel : std::uint8_t {
   waived,    ///< nothing: it does not apply to this run, or the scenario has dismissed its doubt
   wanted,    ///< the result is undecided
-  blocking,  ///< the same, and even a result that is not strict has the exit status for that
-  required,  ///< the result is violated; in strict mode, where only what is seen can be a violation, it is undecided
   expected,  ///< the result is violated
 };
 

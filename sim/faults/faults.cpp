@@ -71,7 +71,7 @@ void Faults::act(World& world, DirectorEvent event, std::uint32_t what, std::uin
     case DirectorEvent::calm:
       return begin_recovery_period(world);
     case DirectorEvent::operation:
-      return ask(world, what);
+      return invoke_script(world, what);
     case DirectorEvent::watch_step:
     case DirectorEvent::take_step:
     case DirectorEvent::alarm:
@@ -127,7 +127,7 @@ void Faults::begin_recovery_period(World& world) {
 }
 
 void Faults::after_fault_event(World& world) {
-  active_.after_fault_event(context(world));
+  active_.tidy(context(world));
   update_quiet(world);
 }
 

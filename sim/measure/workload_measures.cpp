@@ -97,7 +97,7 @@ ServiceRecord::Request request_of(const OperationRecord& operation, Duration now
 std::map<std::string, Measurement> workload_measures(const Plan& plan, const World& world,
                                                      const Chunked<Duration>& fault_starts) {
   std::vector<std::string> names = wanted_statistics(plan);
-  if (!plan.is_fuzzed)  // a campaign reports only the main statistics
+  if (!plan.is_fuzzed())  // a campaign reports only the main statistics
     for (const StreamSetup& stream : plan.streams)
       for (const char* const what : {".latency", ".goodput", ".unavailable"}) names.push_back(stream.workload + what);
   std::map<std::string, Measurement> measurements;

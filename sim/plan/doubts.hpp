@@ -57,7 +57,6 @@ inline constexpr std::array all{no_faults,       no_load, no_checks, fault,     
 namespace topics {
 inline constexpr std::string_view fault = "fault";
 inline constexpr std::string_view field = "field";
-inline constexpr std::string_view invariants = "invariants";  ///< any at all; the subject is the first
 inline constexpr std::string_view limit = "limit";
 inline constexpr std::string_view operation = "operation";
 inline constexpr std::string_view pattern = "pattern";

@@ -1,7 +1,8 @@
-// Plan: a scenario with everything resolved that does not depend on luck: ready to become a world. Made by sim/scenario
-// from JSON, by tests by hand.
+// Plan: a scenario that is validated and bound to its system, with everything resolved that does not depend on the
+// seed. sim/scenario makes it from JSON. Its nodes, network and workloads are in sim/world/world_setup.hpp.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -54,8 +55,15 @@ struct DefaultDeadline {
   [[nodiscard]] std::string text() const;
 };
 
-/// The world that it makes, but for what luck decides, and what is to happen there. Of `nodes` the servers come first,
-/// in rank order, then those that the system adds, then clients.
+/// Which runs are added up with a run for their verdict.
+enum class Batch : std::uint8_t {
+  declared,  ///< the `runs` that the scenario asks for
+  excerpt,   ///< none, although the scenario asks for several, as with --seed
+  campaign,  ///< the seeds of a fuzzing campaign
+};
+
+/// A world's setup, and what is to happen in it. Of `nodes` the servers come first, then those that the system adds,
+/// then clients.
 struct Plan : WorldSetup {
   std::string name;
   std::string about;
@@ -66,9 +74,8 @@ struct Plan : WorldSetup {
 
   std::uint64_t seed = 1;
   std::uint32_t runs = 1;
-  bool one_of_many =
-      false;           ///< one run alone of a scenario that asks for more: figures over all runs say nothing of it
-  bool quiet = false;  ///< `"luck": "quiet"`
+  Batch batch = Batch::declared;
+  bool quiet = false;  ///< `"randomness": "quiet"`
   /// Questions are written for the scenario's own seed, where each must have exactly one true option. Set this when
   /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
   bool questions_optional = false;
@@ -95,13 +102,22 @@ struct Plan : WorldSetup {
   std::optional<Duration> after_recovery{};  ///< the run ends this long after the system has recovered
   /// The part of `duration`, of `calm` and of each liveness limit that is used only until the system has recovered.
   Duration grace{};
-  bool is_strict = false;                    ///< an undecided result has an exit status of its own
-  bool is_fuzzed = false;                    ///< it is a run of a fuzzing campaign, which needs faults, load and checks
   bool counts_from_setup = false;            ///< the times of its faults count from the end of the setup
   std::vector<std::string> named_claims{};   ///< the properties that "check" names by themselves
   std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
   std::vector<Obligation> left_out{};  ///< what "generate" or a workload's "chance" has left out or added, and why
   std::vector<std::string> unsuitable_settings{};  ///< a sentence for each option outside its sensible range
+
+  [[nodiscard]] bool is_fuzzed() const { return batch == Batch::campaign; }
+  /// Whether another run may make up for what one has missed.
+  [[nodiscard]] bool has_other_runs() const { return is_fuzzed() || runs > 1; }
+  /// Whether one run is all that the scenario's limits are about.
+  [[nodiscard]] bool is_only_run() const { return batch == Batch::declared && runs == 1; }
+  /// Keeps only the first runs.
+  void limit_runs(std::uint32_t most) {
+    if (most == 1 && runs > 1) batch = Batch::excerpt;
+    runs = std::min(runs, most);
+  }
 };
 
 /// The names of the statistics that somebody wants to know: expected ones, and those of the picture.

@@ -28,7 +28,7 @@ class ExpectationObligations {
   void list() {
     list_limits();
     list_statistics_in_conditions();
-    if (plan_.is_fuzzed) list_campaign_expectations();
+    if (plan_.is_fuzzed()) list_campaign_expectations();
   }
 
  private:
@@ -46,7 +46,7 @@ class ExpectationObligations {
     for (const Expectation::Statistic& statistic : plan_.expect.statistics) {
       const StatisticName name = parse_statistic(statistic.name);
       std::string id = obligation_id(topics::limit, statistic.name);
-      if (needs_all_runs(statistic) && (plan_.is_fuzzed || plan_.one_of_many))
+      if (needs_all_runs(statistic) && plan_.batch != Batch::declared)
         list_.count(std::move(id), 0, doubts::limit,
                     fmt::format("the limit on {} is about all runs of the scenario together, and was not checked",
                                 statistic.name),
@@ -94,26 +94,14 @@ class ExpectationObligations {
            ObligationLevel::expected,
            {std::string(doubts::property.name), DoubtKind::unexercised, std::move(reason), std::string(remedy)}});
     };
-    std::string_view first_invariant;
-    std::uint64_t checks = 0;
-    for (const ClaimReport& claim : result_.claims) {
-      if (claim.ignored) continue;
-      if (contains(plan_.expect.sometimes, claim.info.name))
+    for (const ClaimReport& claim : result_.claims)
+      if (!claim.ignored && contains(plan_.expect.sometimes, claim.info.name))
         expect(obligation_id(topics::property, claim.info.name), claim.holds,
                fmt::format("{} was reached in no seed", claim.info.name), claim.info.reached_by);
-      if (claim.info.kind != ClaimKind::sometimes) checks += claim.checks;
-      if (claim.info.kind <= ClaimKind::step && (first_invariant.empty() || claim.info.name < first_invariant))
-        first_invariant = claim.info.name;
-    }
     if (const std::vector<std::string>& violates = plan_.expect.violates; !violates.empty()) {
       const std::string names = fmt::format("{}", fmt::join(violates, " or "));
       expect(obligation_id(topics::violation, names), result_.as_expected,
              fmt::format("{} was violated, as the scenario requires, in no seed", names), "");
-    } else if (!first_invariant.empty() && !plan_.is_strict) {  // in strict mode, the lack of evidence says this
-      run_.require(list_.count(
-          obligation_id(topics::invariants, first_invariant), checks,
-          {doubts::no_checks.name, DoubtKind::unexercised, {}},
-          fmt::format("nothing was checked: no seed evaluated {} or any other invariant", first_invariant)));
     }
   }
 

@@ -1,4 +1,4 @@
-// Expectations: outcome, faults that must have fired, operations, numbers, the state at the end.
+// Expectations: outcome, operations, numbers, the state at the end.
 #include "sim/run/expectations.hpp"
 
 #include <algorithm>
@@ -9,7 +9,6 @@
 #include "sim/language/number_test.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
-#include "sim/plan/syscall_trigger.hpp"
 #include "sim/run/expected_statistics.hpp"
 #include "sim/world/event_text.hpp"
 
@@ -78,15 +77,6 @@ bool passes_value(const PathValue& value, std::string_view text, std::string_vie
   return text == trimmed(test);
 }
 
-/// Whether a recurring fault that had no effect may well have one with another seed. Programs send when they like, so a
-/// rule for their packets can be in force without meeting one, and a system call may not come. A campaign still reports
-/// a fault that never fires.
-bool missed_by_chance(const Plan& plan, const FaultReport& fault) {
-  const auto action = std::ranges::find(plan.faults, fault.id, &Action::id);
-  const bool needs_syscall = action != plan.faults.end() && waits_for_syscall(*action);
-  return fault.recurs && (fault.skipped > 0 || needs_syscall || (fault.started && plan.system->runs_programs));
-}
-
 /// Of an operation: how it ends is not known yet.
 bool is_open(std::string_view actual) { return actual == "open" || actual == "not invoked"; }
 
@@ -120,15 +110,6 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
     reports.push_back({"violation at node", expect.node, node, node == expect.node});
   }
   const bool ended_early = part || result.outcome != RunOutcome::pass;
-  // Such a run owes no faults. In strict mode, one that is missing only leaves the result undecided.
-  if (!ended_early && !plan.is_strict)
-    for (const FaultReport& fault : result.faults)
-      if (const bool had_no_effect = fault.started && fault.skipped > 0;  // that is a doubt
-          fault.must_fire && !fault.over_all_runs && fault.fired == 0 && !had_no_effect &&
-          !missed_by_chance(plan, fault))
-        reports.push_back({"fault " + fault.id, "fires",
-                           fault.skipped > 0 ? "never fired (over the fault budget, or no target)" : "never fired",
-                           false});
   // With another seed, a correct system may be in a state that no option describes.
   const bool needs_answers = !ended_early && !plan.questions_optional && result.seed == plan.seed;
   for (std::size_t i = 0; i < result.questions.size() && needs_answers; ++i) {
@@ -146,7 +127,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
                        [&](const ClaimReport& each) { return each.info.name == name && each.holds; });
   };
   for (const std::string& name : expect.sometimes)
-    if (const bool came = reached(name); came || !(part || plan.is_fuzzed))  // a campaign needs it of some seed only
+    if (const bool came = reached(name); came || !(part || plan.is_fuzzed()))  // a campaign needs it of some seed only
       reports.push_back({"sometimes " + name, "reached", came ? "reached" : "not reached", came});
   for (const std::string& name : expect.not_reached)
     if (const bool came = reached(name); came || !part)
@@ -168,7 +149,7 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
     }
   if (part) return reports;
   for (ExpectationReport& report : judge_statistics_of_run(plan, result)) reports.push_back(std::move(report));
-  if (plan.runs == 1 && !plan.one_of_many) {
+  if (plan.is_only_run()) {
     const RunResult* const only = &result;
     for (ExpectationReport& report : judge_statistics_over_runs(plan, std::span(&only, 1)))
       reports.push_back(std::move(report));

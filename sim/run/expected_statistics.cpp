@@ -196,8 +196,7 @@ std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const R
     const StatisticName name = parse_statistic(statistic.name);
     if (name.summary) {
       const RunResult* const only = &run;
-      const bool is_among_others = plan.runs > 1 || plan.one_of_many;  // else judge_statistics_over_runs() has it
-      if (is_among_others && !needs_all_runs(statistic))
+      if (!plan.is_only_run() && !needs_all_runs(statistic))  // else judge_statistics_over_runs() has it
         if (auto report = judge_summary(statistic, name, std::span(&only, 1))) reports.push_back(*std::move(report));
       continue;
     }
@@ -225,7 +224,7 @@ std::vector<ExpectationReport> judge_statistics_over_runs(const Plan& plan, std:
     if (!name.summary) continue;
     if (auto report = judge_summary(statistic, name, runs))
       reports.push_back(*std::move(report));
-    else if (!plan.is_strict || !pool_of(runs, name).samples.empty())  // in strict mode, no sample is a doubt
+    else if (!pool_of(runs, name).samples.empty())  // no sample is a doubt
       reports.push_back({"stat " + statistic.name, expected_text(statistic), "not measured", false});
   }
   return reports;

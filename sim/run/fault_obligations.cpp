@@ -41,7 +41,7 @@ class FaultObligations {
 
   /// A single run need not fire a fault that its seed might as well have left out.
   [[nodiscard]] bool is_owed(const Action& action) const {
-    return !action.chance || plan_.is_fuzzed || plan_.runs > 1 || (plan_.is_strict && *action.chance == billion);
+    return !action.chance || plan_.has_other_runs() || *action.chance == billion;
   }
 
   void list_fault(const Action& action, const FaultReport& fault, const Faults::ActionState& state) {
@@ -57,7 +57,6 @@ class FaultObligations {
       return list_.waive(std::move(id), fault.fired, std::move(reason));
     Obligation& own = list_.count(std::move(id), fault.fired, doubts::fault, std::move(reason),
                                   action.chance ? R"(run more seeds, or change its time, its target or "budget")" : "");
-    if (fault.must_fire && fault.over_all_runs && fault.skipped == 0 && action.verb != Verb::pin) run_.require(own);
     own.cause =
         run_.first_open({state.had_target ? "" : run_.first_open_about(topics::pattern),
                          lacked_target ? run_.stalled : "", plan_.faults.size() > 1 ? doubts::no_faults.name : ""});

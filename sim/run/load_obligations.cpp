@@ -42,12 +42,11 @@ class LoadObligations {
     const bool has_faults = std::ranges::any_of(plan_.faults, breaks_something);
     const auto& own_load = world_.setup().parts.load;
     const auto is_workload = [](const Obligation& each) { return topic_of(each.id) == topics::workload; };
-    const bool has_load =
-        !plan_.streams.empty() || (own_load && own_load().attempted > 0) ||
-        (run_.owes_rare_things() && plan_.scripts.empty() && std::ranges::any_of(plan_.left_out, is_workload));
-    const bool is_minimized = plan_.is_minimized && !plan_.is_fuzzed;  // it has only what its bug needs
-    const bool owes_faults = plan_.is_fuzzed || (has_faults && !is_minimized);
-    const bool owes_load = plan_.is_fuzzed ? !plan_.system->workloads.empty() : has_load;
+    const bool has_load = !plan_.streams.empty() || (own_load && own_load().attempted > 0) ||
+                          (plan_.scripts.empty() && std::ranges::any_of(plan_.left_out, is_workload));
+    const bool is_minimized = plan_.is_minimized && !plan_.is_fuzzed();  // it has only what its bug needs
+    const bool owes_faults = plan_.is_fuzzed() || (has_faults && !is_minimized);
+    const bool owes_load = plan_.is_fuzzed() ? !plan_.system->workloads.empty() : has_load;
     const EvidenceAdvice& advice = plan_.system->evidence_advice;
 
     if (owes_faults && evidence.faults_fired == 0)
@@ -61,7 +60,7 @@ class LoadObligations {
       list_.raise(doubts::no_load, "no fault fired while the load ran", advice.short_load);
     if (evidence.faults_fired > 0 && evidence.checks_after_fault == 0)
       list_.raise(doubts::no_checks, "nothing was checked after a fault", advice.no_checks);
-    else if (plan_.is_fuzzed && driver_of(world_).checks(world_) == 0)
+    else if (plan_.is_fuzzed() && driver_of(world_).checks(world_) == 0)
       list_.raise(doubts::no_checks, "nothing was checked", advice.no_checks);
   }
 
@@ -94,8 +93,7 @@ class LoadObligations {
           .cause = run_.lack_of_load();
     }
     for (std::uint32_t i = 0; i < plan_.streams.size(); ++i)
-      if (plan_.streams[i].first == i && by_workload[plan_.streams[i].workload].invoked > 0 && run_.owes_rare_things())
-        list_mix(plan_.streams[i]);
+      if (plan_.streams[i].first == i && by_workload[plan_.streams[i].workload].invoked > 0) list_mix(plan_.streams[i]);
   }
 
   /// Unmodified binaries may reject a kind of request altogether. A script that means it to fail says so.

@@ -5,6 +5,7 @@ sim_run_sources = files(
   'expectations.cpp',
   'expected_statistics.cpp',
   'fault_obligations.cpp',
+  'finish.cpp',
   'load_obligations.cpp',
   'obligation_collector.cpp',
   'obligations.cpp',

@@ -7,10 +7,6 @@
 
 namespace orrery::sim {
 
-void ObligationCollector::require(Obligation& obligation) const {
-  if (obligation.level != ObligationLevel::waived || !plan.is_strict) obligation.level = ObligationLevel::required;
-}
-
 std::string ObligationCollector::first_open(std::initializer_list<std::string_view> ids) const {
   const auto* const found = std::ranges::find_if(ids, [this](std::string_view id) { return list.is_open(id); });
   return found == ids.end() ? "" : std::string(*found);

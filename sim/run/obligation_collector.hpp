@@ -19,11 +19,6 @@ struct ObligationCollector {
   ObligationWriter list{result.remarks.obligations, plan.system_setup.stances};
   std::string stalled{};  ///< the ID of the first liveness property that did not come true
 
-  /// What is rare by design is asked of many seeds, not of one. A strict scenario asks for everything.
-  [[nodiscard]] bool owes_rare_things() const { return plan.is_fuzzed || plan.runs > 1 || plan.is_strict; }
-  /// Raises the level, which dismissing the doubt cannot undo unless the scenario is strict.
-  void require(Obligation& obligation) const;
-
   // These return an ID that may serve as a cause, or nothing.
   [[nodiscard]] std::string first_open(std::initializer_list<std::string_view> ids) const;
   [[nodiscard]] std::string first_open_about(std::string_view topic) const;

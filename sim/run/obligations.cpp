@@ -86,7 +86,7 @@ void collect_obligations(const Plan& plan, const World& world, RunResult& result
         {.id = "unchecked.end",
          .doubt = {"unchecked.end", DoubtKind::unfinished,
                    "the run was stopped early, so the checks at its end were skipped", "leave out --until"}});
-  } else if (plan.is_fuzzed && !plan.expect.violates.empty()) {
+  } else if (plan.is_fuzzed() && !plan.expect.violates.empty()) {
     waive_the_rest(remarks, "the scenario only asks for its violation");
   }
   for (Obligation& each : remarks.obligations) {

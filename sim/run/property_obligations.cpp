@@ -138,10 +138,7 @@ class PropertyObligations {
     } else if (!contains(plan_.expect.not_reached, name)) {
       if (std::ranges::count(result_.remarks.obligations, id, &Obligation::id) > 0) return;  // the system counts it
       std::string reason = fmt::format(R"({} is in "check", but was never reached)", name);
-      if (run_.owes_rare_things())
-        list_.count(std::move(id), claim.holds ? 1 : 0, doubts::property, std::move(reason), claim.info.reached_by);
-      else
-        list_.waive(std::move(id), claim.holds ? 1 : 0, std::move(reason));
+      list_.count(std::move(id), claim.holds ? 1 : 0, doubts::property, std::move(reason), claim.info.reached_by);
     }
   }
 
@@ -204,12 +201,11 @@ class PropertyObligations {
     std::string id = obligation_id(topics::property, claim.info.name);
     std::string reason =
         fmt::format(R"(the assertion "{}" was never {})", name, is_reachability ? "reached" : "evaluated");
-    if (plan_.is_fuzzed) {
-      Obligation& own =
-          list_.count(std::move(id), met, idle_assertion, std::move(reason),
-                      fmt::format(R"(run more seeds; or add "!{}" to "check" to accept this)", claim.info.name));
-      own.level = ObligationLevel::required;
-      own.can_dismiss = false;
+    if (plan_.is_fuzzed()) {
+      list_
+          .count(std::move(id), met, idle_assertion, std::move(reason),
+                 fmt::format(R"(run more seeds; or add "!{}" to "check" to accept this)", claim.info.name))
+          .can_dismiss = false;
     } else if (plan_.runs > 1 || (is_listed && !is_reachability)) {
       list_.count(std::move(id), met, doubts::property, std::move(reason));
     } else {

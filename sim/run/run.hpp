@@ -34,9 +34,7 @@ struct FaultReport {
   std::string id;
   std::uint64_t fired = 0;
   std::uint64_t skipped = 0;   ///< beyond the budget
-  bool must_fire = true;       ///< it had no `chance`: never fired is a finding
-  bool recurs = false;         ///< it comes `every` so often: the budget may skip it
-  bool over_all_runs = false;  ///< it comes `every` so often, in several runs: it may miss one, but not all
+  bool is_owed = false;        ///< it recurs and has no `chance`, so some run has to fire it
   std::optional<Duration> started{};
   std::map<std::string, std::int64_t> counted_before{};  ///< of the statistics that the plan asks for `.after` it
 };
@@ -84,13 +82,13 @@ struct RunLimits {
   bool (*interrupted)() = nullptr;               ///< asked now and then; true: the run ends at once
 };
 
-/// The world of a plan at its beginning. `choices`: other luck than the plan's own; null: by the plan and `seed`.
+/// The world of a plan at its beginning. `choices` replaces the seed's random choices, unless it is null.
 /// `observer` watches from before the first event.
 /// Throws OptionError when the system's options contradict each other.
 [[nodiscard]] World make_world(const Plan& plan, std::uint64_t seed,
                                std::shared_ptr<const ChoiceSource> choices = nullptr, Observer* observer = nullptr);
 
-/// What drives a run instead of the seed's luck and the order of time.
+/// What drives a run instead of the seed's random choices and the order of time.
 struct Drive {
   std::shared_ptr<const ChoiceSource> choices{};  ///< null: by the plan and the seed
   Scheduler* scheduler = nullptr;                 ///< null: the order of time. Only where the plan has no steps

@@ -78,8 +78,15 @@ RunEnding drive(World& world, Duration end, const RunLimits& limits) {
 
 RunEnding RunDriver::drive(World& world, Duration end, const RunLimits& limits) {
   if (scheduler_ == nullptr && follower_.leaves_it_to_time() && questions_.empty())
-    return sim::drive(world, end, limits);
-  return drive_by(world, end, limits, [&](Duration until) { return advance(world, until); });
+    return ending(world, sim::drive(world, end, limits));
+  return ending(world, drive_by(world, end, limits, [&](Duration until) { return advance(world, until); }));
+}
+
+RunEnding RunDriver::ending(const World& world, RunEnding limit) const {
+  limit.stuck = stuck();
+  limit.steps_done = steps_done();
+  limit.questions = questions(world);
+  return limit;
 }
 
 /// Stops at each time at which a question is asked or evaluated.

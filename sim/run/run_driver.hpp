@@ -9,19 +9,13 @@
 
 #include "sim/plan/plan.hpp"
 #include "sim/run/exercise_questions.hpp"
+#include "sim/run/finish.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/scheduler.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {
-
-/// Why a run stopped.
-struct RunEnding {
-  std::string hang;          ///< why it would never end; empty if it does not hang
-  bool interrupted = false;  ///< limits.interrupted returned true
-  bool cut_short = false;    ///< limits.until_event or limits.until_time came before the end
-};
 
 class RunDriver {
  public:
@@ -40,6 +34,8 @@ class RunDriver {
   /// Steps of the plan that are done.
   [[nodiscard]] std::size_t steps_done() const { return follower_.done(); }
   [[nodiscard]] std::vector<QuestionReport> questions(const World& world) const { return questions_.reports(world); }
+  /// For finish_run(), once advance() has returned false. `limit` says which limit has stopped the run, if any.
+  [[nodiscard]] RunEnding ending(const World& world, RunEnding limit = {}) const;
 
  private:
   StepFollower follower_;

@@ -69,7 +69,7 @@ bool operations_fail(const ObligationCollector& run) {
     if (each.outcome == Outcome::ok) {
       first_success = std::min(first_success, each.finished);
       ++succeeded;
-    } else if (!run.plan.is_fuzzed && each.invoked > first_success && each.finished < first_fault) {
+    } else if (!run.plan.is_fuzzed() && each.invoked > first_success && each.finished < first_fault) {
       return true;
     } else {
       ++failed;
@@ -80,7 +80,7 @@ bool operations_fail(const ObligationCollector& run) {
 
 /// Then the scenario has said how much may fail. Limits on several runs are checked only after the last.
 bool meets_own_limits(const ObligationCollector& run) {
-  return !run.plan.expect.statistics.empty() && run.result.as_expected && run.plan.runs == 1;
+  return !run.plan.expect.statistics.empty() && run.result.as_expected && !run.plan.has_other_runs();
 }
 
 }  // namespace
@@ -99,7 +99,7 @@ void name_unsuitable_settings(ObligationCollector& run) {
   if (symptom != remarks.obligations.end()) return add_to_doubt(run, headline_of(run, *symptom).doubt);
   if (meets_own_limits(run) || !operations_fail(run)) return;
   const std::span named(settings.data(),
-                        run.plan.is_fuzzed ? 1 : settings.size());  // a campaign lists each combination
+                        run.plan.is_fuzzed() ? 1 : settings.size());  // a campaign lists each combination
   remarks.warnings.push_back(fmt::format("operations failed, and {}", fmt::join(named, "; ")));
 }
 

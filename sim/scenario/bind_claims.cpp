@@ -125,12 +125,14 @@ class ClaimsBinder {
 
   /// Settles the suspicions that "check" does not name, and selects the properties of those that it promotes.
   void take_default_stances() {
+    std::set<std::string> expected;
+    add_expected(given(binding_.root, "expect"), expected);
     for (const DoubtSpec& doubt : doubts_) {
       const std::string property(doubt.property);
       if (property.empty()) continue;
       if (!selected_.contains(property) || left_out_.contains(property))
         plan_.system_setup.stances.try_emplace(std::string(doubt.name), Stance::dismissed);
-      else if (doubt.fails_unless_strict && !plan_.is_strict)
+      else if (expected.contains(property))  // only a violation can meet the expectation
         plan_.system_setup.stances.try_emplace(std::string(doubt.name), Stance::promoted);
     }
     for (const auto& [item, doubt] : promoted_)
@@ -139,18 +141,19 @@ class ClaimsBinder {
                    fmt::format(R"(this suspicion violates {0}, so "check" cannot have "!{0}")", doubt->property));
   }
 
-  /// A scenario may show that its configuration violates a property that it does not promise.
-  void select_expected(const JsonValue* expect) {
+  /// Adds the properties that `expect`, which may be null, names.
+  static void add_expected(const JsonValue* expect, std::set<std::string>& into) {
     if (expect == nullptr) return;
-    if (expect->is(Kind::string)) selected_.insert(expect->text);
-    for (const JsonValue& item : expect->items) select_expected(&item);
-    for (const char* key : {"violates", "sometimes", "not_reached"}) select_expected(given(*expect, key));
+    if (expect->is(Kind::string)) into.insert(expect->text);
+    for (const JsonValue& item : expect->items) add_expected(&item, into);
+    for (const char* key : {"violates", "sometimes", "not_reached"}) add_expected(given(*expect, key), into);
   }
 
   /// See Parts::promised.
   void select_standard() {
     for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, selected_);
-    if (!binding_.parts.promised.empty()) return select_expected(given(binding_.root, "expect"));
+    // A scenario may show that its configuration violates a property that it does not promise.
+    if (!binding_.parts.promised.empty()) return add_expected(given(binding_.root, "expect"), selected_);
     for (const BundleSpec& bundle : binding_.system.bundles)
       if (bundle.name == binding_.system.name) {
         selected_.insert(bundle.claims.begin(), bundle.claims.end());

@@ -178,10 +178,7 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   all_variants.variant.clear();
   const std::vector<ScenarioError> findings =
       confirmed_findings(settings, expand(file, text, read_file, all_variants, errors), scenarios.front());
-  for (Scenario& each : scenarios) {
-    if (each.plan.is_strict && settings.has_error()) throw BadScenario(findings);
-    each.warnings.insert(each.warnings.end(), findings.begin(), findings.end());
-  }
+  for (Scenario& each : scenarios) each.warnings.insert(each.warnings.end(), findings.begin(), findings.end());
   return scenarios;
 }
 

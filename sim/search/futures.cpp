@@ -14,6 +14,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/fault_kinds.hpp"
+#include "sim/run/finish.hpp"
 #include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/search/pct.hpp"
@@ -189,11 +190,7 @@ class FailingRun {
     return world.violation() == nullptr ? Ending{} : Ending{world.violation()->claim, ""};
   }
 
-  /// Checks the properties that can only be evaluated at the end of a run.
-  static void settle(Standing& standing) {
-    if (!standing.world.stopped() && standing.follower.stuck().empty()) standing.world.settle_claims();
-    if (standing.follower.stuck().empty()) standing.world.settle_history();
-  }
+  static void settle(Standing& standing) { run_final_checks(standing.world, {.stuck = standing.follower.stuck()}); }
 
   void keep_copies() {
     stride_ = turns_ / copies_kept + 1;

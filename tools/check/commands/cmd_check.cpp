@@ -459,14 +459,12 @@ void check_picture(const CheckOptions& options, std::size_t files) {
 }
 
 void print_check_verdict(Console& console, const Tally& all) {
-  if (all.has_failure) return;
+  if (all.verdict() == TestVerdict::violated) return;
   const PassEvidence& evidence = all.evidence;
   console.out << fmt::format("{}: {}\n", orrery::name_of(all.verdict()),
                              evidence.faults_fired > 0
                                  ? evidence_text(evidence)
                                  : counted(evidence.operations_succeeded, "operation") + " succeeded");
-  if (all.verdict() == TestVerdict::undecided && exit_status_of(all) == as_expected)
-    console.out << not_strict_note << '\n';
 }
 
 int check_command(Console& console, const CheckOptions& options) {
@@ -480,11 +478,11 @@ int check_command(Console& console, const CheckOptions& options) {
       const std::size_t first = histories.size();
       for (CheckedHistory& checked : Checking(console, options, asked).run(file)) {
         ++counts[static_cast<std::size_t>(checked.verdict)];
-        checked.tally = tally_of_history(checked, options.strict);
+        checked.tally = tally_of_history(checked);
         histories.push_back(std::move(checked));
       }
       const Tally of_file = joined_tally(std::span(histories).subspan(first), {});
-      if (options.json || of_file.has_failure) continue;
+      if (options.json || of_file.verdict() == TestVerdict::violated) continue;
       for (const DoubtText& each : doubt_texts(of_file)) {
         console.out << "  " << visible(each.headline) << '\n';
         for (const std::string& line : each.details()) console.out << "    " << visible(line) << '\n';

@@ -23,11 +23,9 @@ using history::History;
 using history::Verdict;
 using history::WeakerVerdict;
 
-void leave_open(Tally& tally, const std::string& reason, ObligationLevel level) {
-  tally.add_overall({fmt::format("history:{}", tally.obligations.size() + 1),
-                     0,
-                     level,
-                     {"unchecked.history", DoubtKind::unfinished, reason}});
+void leave_open(Tally& tally, const std::string& reason) {
+  tally.add_overall({.id = fmt::format("history:{}", tally.obligations.size() + 1),
+                     .doubt = {"unchecked.history", DoubtKind::unfinished, reason}});
 }
 
 std::string lines_of(const history::Operation& operation) {
@@ -270,11 +268,11 @@ std::string weaker_of(const CheckedHistory& checked) {
   return text;
 }
 
-Tally tally_of_history(const CheckedHistory& checked, bool is_strict) {
-  Tally tally{.is_strict = is_strict, .has_failure = checked.verdict == Verdict::no && checked.split_object.empty()};
+Tally tally_of_history(const CheckedHistory& checked) {
+  Tally tally;
   const auto add = [&](const HistoryCoverage& coverage) {
     tally.add_evidence(coverage.evidence);
-    for (const std::string& each : coverage.unchecked) leave_open(tally, each, ObligationLevel::wanted);
+    for (const std::string& each : coverage.unchecked) leave_open(tally, each);
     for (const auto& [kind, succeeded, reason] : coverage.operations)
       tally.add_overall({sim::obligation_id(sim::topics::operation, kind),
                          succeeded,
@@ -288,9 +286,11 @@ Tally tally_of_history(const CheckedHistory& checked, bool is_strict) {
   if (checked.workloads) std::ranges::for_each(checked.workloads->reports, add, &checkers::Report::coverage);
   if (tally.evidence.operations_succeeded == 0)
     tally.add_doubt({std::string(sim::doubts::no_load.name), DoubtKind::no_evidence, "no operation succeeded"});
-  if (checked.verdict == Verdict::unknown)
-    leave_open(tally, "the checker reached no verdict", ObligationLevel::blocking);
-  if (!checked.split_object.empty()) leave_open(tally, checked.split_object, ObligationLevel::blocking);
+  if (checked.verdict == Verdict::unknown) leave_open(tally, "the checker reached no verdict");
+  if (!checked.split_object.empty())
+    leave_open(tally, checked.split_object);
+  else if (checked.verdict == Verdict::no)
+    tally.add_disproved("history", "the history violates its model");
   return tally;
 }
 
@@ -305,7 +305,7 @@ Tally joined_tally(std::span<const CheckedHistory> histories, const std::vector<
     }
     all.join(own);
   }
-  for (const UnreadableHistory& each : unreadable) leave_open(all, each.why, ObligationLevel::wanted);
+  for (const UnreadableHistory& each : unreadable) leave_open(all, each.why);
   return all;
 }
 

@@ -54,8 +54,7 @@ struct UnreadableHistory {
 /// Why the history is not linearizable, the relevant operations, and the assumptions behind the verdict.
 [[nodiscard]] std::string explanation_of(const CheckedHistory& checked);
 [[nodiscard]] std::string weaker_of(const CheckedHistory& checked);
-/// `is_strict`: --strict. Without it, only a history on which a checker reaches no verdict is strict.
-[[nodiscard]] Tally tally_of_history(const CheckedHistory& checked, bool is_strict);
+[[nodiscard]] Tally tally_of_history(const CheckedHistory& checked);
 /// Those of all histories together.
 [[nodiscard]] Tally joined_tally(std::span<const CheckedHistory> histories,
                                  const std::vector<UnreadableHistory>& unreadable);

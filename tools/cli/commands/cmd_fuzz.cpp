@@ -68,13 +68,10 @@ void note_unvaried_scenarios(const FuzzRequest& request, Console& console) {
           label_of(each.plan), program_name());
 }
 
-/// A flag that can have no effect is a warning, or an error if a scenario is strict.
+/// Notes the flags that can have no effect.
 void review_flags(const FuzzOptions& given, const FuzzRequest& request, Console& console) {
   const auto report = [&](std::string_view flag, std::string_view why) {
-    const std::string message = fmt::format("{} has no effect: {}", flag, why);
-    if (std::ranges::any_of(request.scenarios, [](const auto& each) { return each.plan.is_strict; }))
-      throw BadInput(message);
-    if (console.verbosity >= 0) console.err << "note: " << message << '\n';
+    if (console.verbosity >= 0) console.err << fmt::format("note: {} has no effect: {}\n", flag, why);
   };
   if (given.base && request.seeds.at(0) != given.base)
     report("--base", "--seeds lists the seeds; give it a count instead");

@@ -32,7 +32,6 @@ int merge_command(Console& console, const MergeOptions& options) {
   texts.reserve(options.files.size());
   for (const std::string& file : options.files) texts.emplace_back(file, text_of(file, console));
   campaign::Report whole = campaign::read_merged_reports(texts);
-  for (campaign::ScenarioTally& each : whole.scenarios) each.is_strict |= options.strict;
   if (!options.summary.empty()) write_output(options.summary, OutputKind::summary, markdown_summary(whole));
   if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(whole)));
   console.out << (options.json ? campaign::text_of(whole) : plain_summary(whole, "", console.verbosity > 0));

@@ -36,6 +36,7 @@
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
 #include "tools/engine/verdict/record.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 #include "tools/report/results/mutant_report.hpp"
 #include "tools/report/results/mutant_score.hpp"
 #include "tools/report/results/report_json.hpp"

@@ -18,7 +18,6 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/progress.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/base/console/version.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/strategy_words.hpp"
@@ -104,13 +103,12 @@ class StopAt final : public Output, private sim::Observer {
 /// Where the results of all scenarios go, other than the console.
 struct RunSinks {
   RunFiles& files;
-  campaign::Report& junit;
   const std::vector<std::unique_ptr<Output>>& aids;
 };
 
 /// Makes all runs of a scenario, or as many as finish before an interrupt. Returns nothing if none did.
-std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, const scenario::Scenario& scenario,
-                                   Progress& progress, const RunSinks& sinks, const Outputs& more) {
+std::optional<ShownRuns> run_plan(Console& console, const RunOptions& options, const scenario::Scenario& scenario,
+                                  Progress& progress, const RunSinks& sinks, const Outputs& more) {
   const sim::Plan& plan = scenario.plan;
   const RunSpec spec = spec_from(options, plan);
   BatchOptions batch{sinks.files.outputs_for(scenario), options.verify, options.stop_at_first};
@@ -122,16 +120,14 @@ std::optional<PlanResult> run_plan(Console& console, const RunOptions& options, 
       run_scenario({scenario, spec, process_limits(options, console), batch, [&] { progress.advance(plan.name); }});
   if (!made) return std::nullopt;
   sinks.files.add(scenario, spec, made->runs);
-  if (!options.junit.empty()) campaign::add_to_junit(sinks.junit, *made);
-  return std::move(made->result);
-}
-
-void keep_first_runs(std::vector<scenario::Scenario>& scenarios, std::uint64_t most) {
-  for (scenario::Scenario& each : scenarios) {
-    if (each.plan.runs <= most) continue;
-    each.plan.one_of_many = most == 1;
-    each.plan.runs = static_cast<std::uint32_t>(most);
-  }
+  ShownRuns shown(*std::move(made));
+  shown.verified = options.verify;
+  RunSpec replay = spec;
+  const std::optional<std::uint64_t> seed = shown.seed_to_replay();
+  replay.seed = seed.value_or(replay.seed);
+  shown.reproduce =
+      reproduction_command(replay, seed ? std::nullopt : std::optional(static_cast<std::uint32_t>(shown.tally.runs)));
+  return shown;
 }
 
 std::uint64_t count_runs(const std::vector<scenario::Scenario>& scenarios) {
@@ -143,35 +139,35 @@ std::uint64_t count_runs(const std::vector<scenario::Scenario>& scenarios) {
 /// Adds the summary of the one run, and the command that draws it. The summary of a cheap run comes from repeating it,
 /// so that a very long run is not slowed down for a summary that nobody could read.
 void add_run_summary(const Console& console, const RunOptions& options, const sim::Plan& plan, SummaryOutput& summary,
-                     Reported& reported) {
+                     ShownRuns& shown) {
   constexpr std::uint64_t most_events = 5'000'000;
-  const PlanResult& result = reported.result;
+  const sim::RunResult& result = shown.first();
   const bool is_short = result.events <= most_events && result.outcome != sim::RunOutcome::hang;
-  if (is_short && result.lost == 0 && sim::backend_of(*plan.system).reruns_are_cheap()) {
+  if (is_short && !shown.has_lost_run && sim::backend_of(*plan.system).reruns_are_cheap()) {
     const Executor executor({.interrupted = InterruptWatch::interrupted, .captures_stdout = true});
     const RunSpec spec = spec_from(options, plan);
     executor.rerun(plan, spec, {result.digest, result.events}, {&summary});
     if (!plan.mutants.empty()) {
       sim::Plan correct = plan;
       correct.system_setup.switch_mutants_off();
-      reported.idle_mutants = executor.run(correct, spec).result.digest == result.digest;
+      shown.idle_mutants = executor.run(correct, spec).result.digest == result.digest;
     }
   }
-  reported.summary = summary.lines();
+  shown.summary = summary.lines();
   if (!is_short || !options.files.diagram.empty()) return;
-  const std::string command = reported.reproduce.substr(reported.reproduce.find(' '));
-  reported.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
+  const std::string command = shown.reproduce.substr(shown.reproduce.find(' '));
+  shown.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
 }
 
-void report_replay(Console& console, const RunOptions& options, const ReplayNote& note, Reported& reported) {
-  reported.replay = note.json();
+void report_replay(Console& console, const RunOptions& options, const ReplayNote& note, ShownRuns& shown) {
+  shown.replay = note.json();
   if (!options.json && (console.verbosity >= 0 || note.kind == ReplayNote::Kind::passes))
-    console.out << note.text(reported.result.plan->file, options.selection.overrides.set);
+    console.out << note.text(shown.plan->file, options.selection.overrides.set);
 }
 
-std::vector<Reported> run_all(Console& console, const RunOptions& options,
-                              const std::vector<scenario::Scenario>& scenarios, const RunSinks& sinks) {
-  std::vector<Reported> results;
+std::vector<ShownRuns> run_all(Console& console, const RunOptions& options,
+                               const std::vector<scenario::Scenario>& scenarios, const RunSinks& sinks) {
+  std::vector<ShownRuns> results;
   Progress progress(console, count_runs(scenarios));
   std::size_t written = 0;
   const bool is_one_file = scenarios.front().plan.file == scenarios.back().plan.file;
@@ -179,7 +175,7 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
     if (!options.json) write_results(console, std::span(results).subspan(std::exchange(written, results.size())));
   };
   for (const scenario::Scenario& each : scenarios) {
-    if (!results.empty() && results.back().result.plan->file != each.plan.file) write_new_results();
+    if (!results.empty() && results.back().plan->file != each.plan.file) write_new_results();
     const bool has_summary = !options.json && is_one_file && (scenarios.size() == 1 || each.plan.sweep.empty()) &&
                              each.plan.runs == 1 && console.verbosity >= 0;
     const bool summary_at_once = has_summary && !sim::backend_of(*each.system).reruns_are_cheap();
@@ -189,29 +185,30 @@ std::vector<Reported> run_all(Console& console, const RunOptions& options,
     Outputs outputs;
     if (summary_at_once) outputs.push_back(&summary);
     if (!origin.digest.empty()) outputs.push_back(&record);
-    std::optional<PlanResult> result = run_plan(console, options, each, progress, sinks, outputs);
+    std::optional<ShownRuns> result = run_plan(console, options, each, progress, sinks, outputs);
     if (!result) break;
-    RunSpec telling = spec_from(options, each.plan);
-    telling.seed = result->telling_seed.value_or(telling.seed);
-    std::string command =
-        reproduction_command(telling, result->telling_seed ? std::nullopt : std::optional(result->runs));
-    results.push_back({*std::move(result), std::move(command)});
+    results.push_back(*std::move(result));
     progress.clear();
     if (has_summary) add_run_summary(console, options, each.plan, summary, results.back());
-    const bool has_stopped_failing = results.back().result.outcome == sim::RunOutcome::pass &&
-                                     !has_failure(origin, results.back().result) && !origin.build.empty() &&
+    const bool has_stopped_failing = results.back().outcome() == sim::RunOutcome::pass &&
+                                     !replay_fails(origin, results.back().first()) && !origin.build.empty() &&
                                      !is_pack(each.file);
     if (!origin.digest.empty() || has_stopped_failing) {
       write_new_results();
-      report_replay(console, options, compare_replay(origin, results.back().result, record.checkpoints()),
+      report_replay(console, options, compare_replay(origin, results.back().first(), record.checkpoints()),
                     results.back());
     }
-    if (InterruptWatch::interrupted() ||
-        (options.stop_at_first && exit_status_of(results.back().result.tally) != as_expected))
+    if (InterruptWatch::interrupted() || (options.stop_at_first && exit_status_of(results.back().tally) != as_expected))
       break;
   }
   write_new_results();
   return results;
+}
+
+std::string junit_of(const std::vector<ShownRuns>& results, const std::string& when) {
+  std::vector<campaign::Report> reports;
+  for (const ShownRuns& each : results) reports.emplace_back(each.report).interrupted = InterruptWatch::interrupted();
+  return campaign::junit_of(reports, when);
 }
 
 int run_command(Console& console, RunOptions options) {
@@ -221,7 +218,8 @@ int run_command(Console& console, RunOptions options) {
   options.picks = load_picks(console, options.picks_file, options.strategy, options.selection.overrides);
   std::vector<scenario::Scenario> loaded = load_all(options.selection, console);
   if (options.runs == 0U) throw BadInput("--runs 0: expected at least 1");
-  if (options.runs) keep_first_runs(loaded, *options.runs);
+  for (scenario::Scenario& each : loaded)
+    if (options.runs && each.plan.runs > *options.runs) each.plan.limit_runs(static_cast<std::uint32_t>(*options.runs));
   const std::vector<scenario::Scenario> scenarios = std::move(loaded);
   check_strategy(strategy_of(options.strategy), scenarios);
   if (options.picks) static_cast<void>(the_one_run(scenarios, "--picks needs"));
@@ -231,13 +229,9 @@ int run_command(Console& console, RunOptions options) {
   const InterruptWatch watch;
   check_output(options.junit, OutputKind::junit);
   check_csv_path(options.csv);
-  campaign::Report junit;
-  junit.build = build_name();
   const std::string when = campaign::time_text(std::time(nullptr));
-  const std::vector<Reported> results = run_all(console, options, scenarios, {files, junit, aids});
-  for (const Reported& each : results) junit.wall_ns += each.result.wall_ns;
-  junit.interrupted = InterruptWatch::interrupted();
-  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, campaign::junit_of(junit, when));
+  const std::vector<ShownRuns> results = run_all(console, options, scenarios, {files, aids});
+  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, junit_of(results, when));
   if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();
   if (!cut_short) files.finish(results.size() == scenarios.size(), console);
@@ -247,7 +241,7 @@ int run_command(Console& console, RunOptions options) {
     write_summary(console, results);
   if (cut_short) {
     std::uint64_t done = 0;
-    for (const Reported& each : results) done += each.result.runs;
+    for (const ShownRuns& each : results) done += each.tally.runs;
     console.err << fmt::format("interrupted: {} of {} done\n", grouped(done), counted(count_runs(scenarios), "run"));
     return interrupted;
   }
@@ -271,7 +265,7 @@ Action add_run(Program& program) {
   command.option("--picks FILE", options->picks_file, "replay a fault schedule that `fuzz --strategy guided` saved");
   command.option("-k WORDS", options->selection.keyword,
                  "select scenarios whose FILE#variant, sweep or name contains this text");
-  command.flag("-x", options->stop_at_first, "stop at the first result that is not as expected");
+  command.flag("-x", options->stop_at_first, "stop at the first result that has not passed");
   command.option("--log FILE", options->files.log,
                  "write the output of unmodified binaries, interleaved with the faults (one run only)");
   command.option("--trace FILE", options->files.trace, "write a trace as JSON lines (one run only)");

@@ -26,7 +26,7 @@ std::string expected_outcome(const sim::Expectation& expect) {
 
 }  // namespace
 
-std::string whereabouts_text(const sim::Plan& plan, const sim::CrashContext& at) {
+std::string crash_context_text(const sim::Plan& plan, const sim::CrashContext& at) {
   using Doing = sim::CrashContext::Doing;
   if (at.doing == Doing::nothing) return {};
   std::string text = fmt::format("event {} at {}: {}", at.event, print_duration(at.now), sim::event_text(plan, at));
@@ -43,7 +43,7 @@ sim::RunResult lost_run(const sim::Plan& plan, std::uint64_t seed, const Death& 
   result.outcome = death.timed_out() ? sim::RunOutcome::hang : sim::RunOutcome::crash;
   result.events = death.at.event;
   result.simulated = death.at.now;
-  const std::string place = whereabouts_text(plan, death.at);
+  const std::string place = crash_context_text(plan, death.at);
   const std::string how = death.how.starts_with("status ") ? "exit with " + death.how : death.how;
   result.failure = place.empty() ? how : fmt::format("{} in {}", how, place);
   const std::string outcome = fmt::format("{}: {}", name_of(result.outcome), result.failure);

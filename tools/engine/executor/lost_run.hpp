@@ -12,7 +12,7 @@
 namespace orrery::tools {
 
 /// `event 17 at 50ms: n2, Poke from n1, judging lock.one_holder`; empty if no code under test was running.
-[[nodiscard]] std::string whereabouts_text(const sim::Plan& plan, const sim::CrashContext& at);
+[[nodiscard]] std::string crash_context_text(const sim::Plan& plan, const sim::CrashContext& at);
 
 /// A result that reports only the crash or hang, since all other data died with the process.
 [[nodiscard]] sim::RunResult lost_run(const sim::Plan& plan, std::uint64_t seed, const Death& death);

@@ -26,8 +26,8 @@ struct ResultParts {
     return std::tie(events, nodes, times, keys, index, reason);
   }
   static auto of(sim::FaultReport& x) {
-    auto& [id, fired, skipped, must_fire, recurs, over_all_runs, started, counted_before] = x;
-    return std::tie(id, fired, skipped, must_fire, recurs, over_all_runs, started, counted_before);
+    auto& [id, fired, skipped, is_owed, started, counted_before] = x;
+    return std::tie(id, fired, skipped, is_owed, started, counted_before);
   }
   static auto of(sim::ExpectationReport& x) {
     auto& [what, expected, actual, ok, published, source, advice] = x;

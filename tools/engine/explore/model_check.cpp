@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/plan/doubts.hpp"
 #include "sim/trace/own_bytes.hpp"
 #include "sim/world/event_text.hpp"
 #include "tools/base/console/interrupt.hpp"
@@ -54,10 +55,10 @@ struct ModelCheckParts {
     return std::tie(text, claim, summary, steps, ends_process);
   }
   static auto of(ModelCheck& x) {
-    auto& [target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, is_strict, evidence,
-           obligations, why_not_saved] = x;
-    return std::tie(target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, is_strict,
-                    evidence, obligations, why_not_saved);
+    auto& [target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, evidence, obligations,
+           why_not_saved] = x;
+    return std::tie(target, end, scope, counts, sampling_walks, rare, found, is_shortest, file, wall_ns, evidence,
+                    obligations, why_not_saved);
   }
   static auto of(std::pair<std::string, std::string>& x) { return std::tie(x.first, x.second); }
 };
@@ -156,7 +157,7 @@ ModelCheck model_check_here(const ModelCheckRequest& request) {
   const InterruptWatch watch;
   SearchLimits limits = request.limits;
   limits.interrupted = InterruptWatch::interrupted;
-  ModelCheck result{.target = label_of(request.scenario.plan), .is_strict = request.scenario.plan.is_strict};
+  ModelCheck result{.target = label_of(request.scenario.plan)};
   const auto begin = std::chrono::steady_clock::now();
   if (request.from_rare_points) {
     search_from_rare_points(request, limits, result);
@@ -206,8 +207,9 @@ std::string written_start(const scenario::Scenario& scenario) {
 }
 
 Tally ModelCheck::tally() const {
-  Tally tally{.is_strict = is_strict, .has_failure = found.has_value(), .evidence = evidence};
+  Tally tally{.evidence = evidence};
   for (const Obligation& each : obligations) tally.add_overall(each);
+  if (found) tally.add_disproved(sim::obligation_id(sim::topics::property, found->claim), found->claim + " is violated");
   return tally;
 }
 

@@ -79,7 +79,6 @@ struct ModelCheck {
   bool is_shortest = false;
   std::string file{};  ///< that has the counterexample
   std::uint64_t wall_ns = 0;
-  bool is_strict = false;
   PassEvidence evidence{};
   std::vector<Obligation> obligations{};
   std::string why_not_saved{};  ///< if the request named no file, and none could be written

@@ -93,7 +93,7 @@ Doubt doubt_about_end(const SearchLimits& limits, const Exploration& exploration
 
 }  // namespace
 
-Obligation unfinished_search(Doubt doubt) { return {whole_search_id, 0, ObligationLevel::blocking, std::move(doubt)}; }
+Obligation unfinished_search(Doubt doubt) { return {whole_search_id, 0, ObligationLevel::wanted, std::move(doubt)}; }
 
 std::vector<Obligation> obligations_of(const SearchStart& start, const SearchLimits& limits,
                                        const Exploration& exploration) {

@@ -1,4 +1,4 @@
-// The obligations of model checking. A search that did not finish is undecided with status 4, even without "strict".
+// The obligations of model checking. A search that did not finish is undecided.
 #pragma once
 
 #include <vector>

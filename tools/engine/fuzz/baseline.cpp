@@ -12,7 +12,7 @@ std::vector<scenario::Scenario> baselines_of(const std::vector<scenario::Scenari
   std::vector<scenario::Scenario> baselines;
   for (const scenario::Scenario& each : scenarios) {
     const sim::Plan& plan = each.plan;
-    if (!plan.is_strict || plan.faults.empty() || !plan.steps.empty() || !plan.expect.violates.empty()) continue;
+    if (plan.faults.empty() || !plan.steps.empty() || !plan.expect.violates.empty()) continue;
     trace::Json file = tools::scenario_json(each);
     file["faults"] = trace::Json::array();
     try {

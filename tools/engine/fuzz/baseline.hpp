@@ -1,4 +1,4 @@
-// The run without faults that begins a strict campaign. If it fails, the test or its setup is at fault more often than
+// The run without faults that begins a campaign. If it fails, the test or its setup is at fault more often than
 // not, and every seed would only report the same with faults in the way.
 #pragma once
 
@@ -19,7 +19,7 @@ struct Baseline {
   bool ran_out_of_time = false;
 };
 
-/// Runs one seed of each strict scenario without its faults, for no longer than the campaign may take.
+/// Runs one seed of each scenario without its faults, for no longer than the campaign may take.
 [[nodiscard]] Baseline run_baseline(const std::vector<scenario::Scenario>& scenarios, std::uint64_t seed,
                                     const campaign::CampaignLimits& limits);
 

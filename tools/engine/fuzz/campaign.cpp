@@ -13,6 +13,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/engine/verdict/coverage_points.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -177,18 +178,6 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
   report_.second_chances += pool.second_chances();
   breed();
   report_.cut_short = enough() && task_at(done_).has_value();
-}
-
-ScenarioTally empty_tally(const sim::Plan& plan) {
-  ScenarioTally tally;
-  tally.file = plan.file;
-  tally.name = plan.name;
-  tally.variant = plan.variant;
-  tally.sweep = plan.sweep;
-  tally.system = plan.system->name;
-  tally.mutants = plan.mutants;
-  tally.is_strict = plan.is_strict;
-  return tally;
 }
 
 Report begin_report(const std::vector<scenario::Scenario>& scenarios) {

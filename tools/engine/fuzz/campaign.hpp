@@ -93,8 +93,6 @@ class Campaign {
   std::uint64_t bred_ = 0;        // guided: runs in the generations up to the one under way
 };
 
-/// What a report says of a scenario before a seed was run.
-[[nodiscard]] ScenarioTally empty_tally(const sim::Plan& plan);
 /// An empty report of these scenarios.
 [[nodiscard]] Report begin_report(const std::vector<scenario::Scenario>& scenarios);
 

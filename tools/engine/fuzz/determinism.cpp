@@ -18,6 +18,7 @@
 #include "tools/engine/executor/nondeterminism.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
 #include "tools/engine/run/run_seed.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 #include "tools/render/events/difference.hpp"
 
 namespace orrery::tools {
@@ -171,7 +172,7 @@ void add_crash_locations(const std::vector<scenario::Scenario>& scenarios, const
     if (!was_lost || group.failure.events > 0 || group.failure.at_ns > 0) continue;
     const RepresentativeRun telling(scenarios[group.scenario], limits, group);
     const std::optional<Death> death = executor.run(telling.plan, telling.spec).death;
-    const std::string place = death ? whereabouts_text(telling.plan, death->at) : "";
+    const std::string place = death ? crash_context_text(telling.plan, death->at) : "";
     if (place.empty() || !group.failure.evidence.starts_with(death->how)) continue;
     group.failure.evidence.insert(death->how.size(), " in " + place);
     group.failure.at_ns = death->at.now.count();

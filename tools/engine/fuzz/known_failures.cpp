@@ -20,6 +20,7 @@
 #include "tools/engine/fuzz/going_past.hpp"
 #include "tools/engine/fuzz/in_worker.hpp"
 #include "tools/engine/fuzz/recheck.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::tools {
 namespace {

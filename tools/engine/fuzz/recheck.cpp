@@ -180,23 +180,21 @@ class Rechecker {
 
   /// A pass says nothing if the run did not get as far as the property.
   void note_coverage(const campaign::Report& report) {
-    result_.tally.join(report.scenarios.front());
+    result_.tally.join(campaign::tally_of_runs(report, 0));
     std::vector<std::string> names = saved_.plan.expect.violates;
     names.push_back(result_.origin.claim);
     for (const std::string& name : names) {
       const auto claim = result_.tally.claims.find(name);
       has_checked_property_ |= claim != result_.tally.claims.end() && claim->second.judged > 0;
-      for (const std::string_view topic : {sim::topics::property, sim::topics::invariants}) {
-        const auto obligation = result_.tally.obligations.find(sim::obligation_id(topic, name));
-        is_check_expected_ |= obligation != result_.tally.obligations.end() && obligation->second.runs_unmet > 0;
-      }
+      const auto obligation = result_.tally.obligations.find(sim::obligation_id(sim::topics::property, name));
+      is_check_expected_ |= obligation != result_.tally.obligations.end() && obligation->second.runs_unmet > 0;
     }
     for (const auto& [warning, seeds] : result_.tally.warnings) result_.warnings.insert(warning);
     // A program may print an assertion only when it fails. But then its runs have to be sound in all else.
     const auto is_in_all = [this](const auto& warning) { return warning.second >= result_.tally.runs; };
     if (is_assertion(result_.origin.claim))
       is_check_expected_ |= std::ranges::any_of(warnings_and_doubts(result_.tally), is_in_all) ||
-                            (result_.tally.is_strict && result_.tally.claims.contains(result_.origin.claim));
+                            result_.tally.claims.contains(result_.origin.claim);
     // Only this failure is at stake. What is rare need not show in these few seeds, and nothing else fails them.
     for (auto& [id, each] : result_.tally.obligations) {
       const auto claim = result_.tally.claims.find(std::string(sim::subject_of(id)));
@@ -225,9 +223,10 @@ class Rechecker {
                      settings_.progress(&now);
                  });
     if (settings_.progress) settings_.progress(nullptr);
+    for (auto& [id, group] : report.groups) group.known = !ends_search(group.failure);
     if (result_.stages.back().kind == RecheckStage::Kind::original) note_coverage(report);
     for (const auto& [id, group] : report.groups) {
-      if (!ends_search(group.failure)) continue;
+      if (group.known) continue;
       result_.verdict = is_the_failure(group.failure) ? Recheck::Verdict::present : Recheck::Verdict::other_failure;
       result_.reason = fmt::format("{}: {}", group.failure.claim, group.failure.evidence);
       if (is_the_failure(group.failure)) warn_if_signature_differs(group.failure);
@@ -252,9 +251,9 @@ class Rechecker {
 
 Recheck recheck(const scenario::Scenario& saved, const RecheckSettings& settings) {
   Recheck result = Rechecker(saved, settings).run();
-  result.tally.has_failure = result.failing.has_value();
+  if (result.failing) result.tally.add_disproved("fix", result.reason);
   if (result.verdict == Recheck::Verdict::undecided)
-    result.tally.add_doubt({"unchecked.fix", DoubtKind::unfinished, result.reason}, ObligationLevel::blocking);
+    result.tally.add_doubt({"unchecked.fix", DoubtKind::unfinished, result.reason});
   return result;
 }
 

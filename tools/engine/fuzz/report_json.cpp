@@ -12,6 +12,7 @@
 #include "tools/base/console/text.hpp"
 #include "tools/engine/fuzz/migration/reports.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
 
 namespace orrery::campaign {
@@ -252,7 +253,6 @@ Json shortfalls_json(const std::vector<tools::Tally>& tallies) {
     for (const tools::ListedObligation& each : tallies[i].listed(tools::ObligationState::failed)) {
       const Text name(sim::subject_of(each.id));
       std::string_view kind = sim::topic_of(each.id);
-      if (kind == sim::topics::invariants) kind = "unchecked";
       if (kind == sim::topics::property)
         kind = tallies[i].claims.at(name).kind == ClaimKind::sometimes ? "sometimes" : "assertion";
       list.push_back({{"scenario", i}, {"kind", kind}, {"name", name}});

@@ -17,6 +17,7 @@
 #include "tools/engine/run/run_seed.hpp"
 #include "tools/engine/signature/deduplication.hpp"
 #include "tools/engine/signature/failure_signature.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {

@@ -15,6 +15,7 @@
 #include "tools/base/input/strategy_words.hpp"
 #include "tools/engine/replay/migration/saved_failures.hpp"
 #include "tools/engine/verdict/record.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::tools {
 namespace {

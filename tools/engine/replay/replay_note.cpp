@@ -28,20 +28,21 @@ std::string changes_text(const std::vector<std::string>& changes) {
       changes.size() > shown_max ? fmt::format("; and {} more, which --json lists", changes.size() - shown_max) : ""));
 }
 
-bool has_failure(const SavedOrigin& origin, const PlanResult& result) {
-  if (result.outcome != sim::RunOutcome::pass) return result.outcome != sim::RunOutcome::stuck;
-  // A saved violation is also expected, so there a run that is not as expected is one that has stopped failing.
-  return (origin.claim == "expectation" && !result.as_expected) ||
-         std::ranges::count(result.measurements.limits, Limit::State::missed, &Limit::state) > 0;
+bool replay_fails(const SavedOrigin& origin, const sim::RunResult& run) {
+  if (run.outcome != sim::RunOutcome::pass) return run.outcome != sim::RunOutcome::stuck;
+  // A file may expect its violation, and then a run that is not as expected is one that has stopped failing.
+  return std::ranges::any_of(run.expectations, [&](const sim::ExpectationReport& each) {
+    return !each.ok && (origin.claim == "expectation" || each.what.starts_with("stat "));
+  });
 }
 
-ReplayNote compare_replay(const SavedOrigin& origin, const PlanResult& result,
+ReplayNote compare_replay(const SavedOrigin& origin, const sim::RunResult& run,
                           const std::vector<RunCheckpoint>& checkpoints) {
-  const bool fails = has_failure(origin, result);
-  if (fails && to_string(result.digest) == origin.digest) return {ReplayNote::Kind::same_run};
+  const bool fails = replay_fails(origin, run);
+  if (fails && to_string(run.digest) == origin.digest) return {ReplayNote::Kind::same_run};
   ReplayNote note{.kind = ReplayNote::Kind::passes, .changed = changes_since(origin)};
-  std::string claim = result.outcome == sim::RunOutcome::pass ? "expectation" : word_of(result.outcome);
-  if (!result.violations.empty()) claim = result.violations.front().violation.claim;
+  std::string claim = run.outcome == sim::RunOutcome::pass ? "expectation" : word_of(run.outcome);
+  if (run.violation) claim = run.violation->claim;
   if (fails)
     note.kind = claim == (origin.claim.empty() ? "crash" : origin.claim) ? ReplayNote::Kind::same_failure
                                                                          : ReplayNote::Kind::other_failure;

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/run/run.hpp"
 #include "tools/engine/replay/origin.hpp"
-#include "tools/engine/run/run_scenario.hpp"
 
 namespace orrery::tools {
 
@@ -28,8 +28,8 @@ struct ReplayNote {
 [[nodiscard]] std::string changes_text(const std::vector<std::string>& changes);
 
 /// Whether the replay of a saved failure fails, in the same way or another.
-[[nodiscard]] bool has_failure(const SavedOrigin& origin, const PlanResult& result);
-[[nodiscard]] ReplayNote compare_replay(const SavedOrigin& origin, const PlanResult& result,
+[[nodiscard]] bool replay_fails(const SavedOrigin& origin, const sim::RunResult& run);
+[[nodiscard]] ReplayNote compare_replay(const SavedOrigin& origin, const sim::RunResult& run,
                                         const std::vector<RunCheckpoint>& checkpoints);
 
 }  // namespace orrery::tools

@@ -25,9 +25,6 @@ struct SeedLimits {
 /// The scenario whose run fails: the campaign's own, or the one that a search `found`, if that is not empty.
 [[nodiscard]] scenario::Scenario failing_scenario(const scenario::Scenario& scenario, const std::string& found);
 
-/// The record of a run, without a failure signature.
-[[nodiscard]] SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::RunResult& result);
-
 /// Runs a spec and checks it as `orrery run` does, except that an expected violation and expected reachability
 /// properties need only occur in some seed of the campaign. A failing run is repeated to compute its failure signature.
 /// `position` is the scenario's index, which is stored in the record.

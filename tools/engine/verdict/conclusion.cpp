@@ -11,13 +11,13 @@ namespace orrery::campaign {
 namespace {
 
 /// For --require-sometimes. Runs that end at an expected violation need not get anywhere else.
-void expect_reachability(ScenarioTally& scenario) {
+void expect_reachability(const ScenarioTally& scenario, tools::Tally& tally) {
   if (!scenario.violates.empty()) return;
   for (const auto& [name, claim] : scenario.claims) {
     if (scenario.status_of(claim) == tools::ClaimStatus::ignored || (is_assertion(name) && claim.ignored > 0)) continue;
     if (claim.kind != ClaimKind::sometimes || claim.reached > 0) continue;
     const auto way = scenario.reached_by.find(name);
-    scenario.obligations[sim::obligation_id(sim::topics::property, name)] = {
+    tally.obligations[sim::obligation_id(sim::topics::property, name)] = {
         .runs_unmet = scenario.runs,
         .level = ObligationLevel::expected,
         .doubt = {std::string(sim::doubts::property.name), DoubtKind::unexercised,
@@ -25,7 +25,7 @@ void expect_reachability(ScenarioTally& scenario) {
   }
 }
 
-void add_doubt_about_seeds(const Report& report, ScenarioTally& scenario) {
+void add_doubt_about_seeds(const Report& report, tools::Tally& scenario) {
   const auto add = [&](const char* reason, const char* remedy) {
     scenario.add_overall({.id = "unchecked.seeds",
                           .doubt = {"unchecked.seeds", DoubtKind::unfinished, reason, remedy},
@@ -42,7 +42,7 @@ void add_doubt_about_seeds(const Report& report, ScenarioTally& scenario) {
     add("the passing seeds recorded no evidence", "run the campaign again");
 }
 
-void add_doubt_about_elections(ScenarioTally& scenario) {
+void add_doubt_about_elections(tools::Tally& scenario) {
   std::optional<Doubt> doubt = too_few_leader_changes(scenario);
   if (!doubt || !asks_for_leader_changes(scenario)) return;
   const spec::RaftActivitySpec& elections = spec::activity_spec(spec::RaftActivity::election);
@@ -54,18 +54,27 @@ void add_doubt_about_elections(ScenarioTally& scenario) {
 
 }  // namespace
 
-std::vector<tools::Tally> tallies_of(const Report& report) {
-  std::vector<ScenarioTally> all = report.scenarios;
-  for (const auto& [id, group] : report.groups) all.at(group.scenario).has_failure |= !group.known;
+tools::Tally tally_of_runs(const Report& report, std::uint64_t position) {
+  tools::Tally tally = report.scenarios.at(position);
   for (const FailedSeed& each : report.failures)
-    all.at(each.scenario).has_failure |= !report.groups.at(each.group).known;
-  for (ScenarioTally& scenario : all) {
-    scenario.is_partial = report.shard.of > 1 || report.interrupted || report.cut_short;
-    if (report.require_sometimes && !scenario.is_partial) expect_reachability(scenario);
-    add_doubt_about_seeds(report, scenario);
-    add_doubt_about_elections(scenario);
-  }
-  return {all.begin(), all.end()};
+    if (each.scenario == position && report.groups.at(each.group).known) ++tally.known;
+  return tally;
+}
+
+tools::Tally tally_of(const Report& report, std::uint64_t position) {
+  tools::Tally tally = tally_of_runs(report, position);
+  tally.is_partial = report.shard.of > 1 || report.interrupted || report.cut_short;
+  if (report.require_sometimes && !tally.is_partial) expect_reachability(report.scenarios[position], tally);
+  add_doubt_about_seeds(report, tally);
+  add_doubt_about_elections(tally);
+  return tally;
+}
+
+std::vector<tools::Tally> tallies_of(const Report& report) {
+  std::vector<tools::Tally> all;
+  all.reserve(report.scenarios.size());
+  for (std::uint64_t i = 0; i < report.scenarios.size(); ++i) all.push_back(tally_of(report, i));
+  return all;
 }
 
 }  // namespace orrery::campaign

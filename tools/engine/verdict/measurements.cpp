@@ -45,8 +45,11 @@ void Measurements::join(const Measurements& other) {
     main[i].samples.join(other.main[i].samples);
     main[i].unfinished.join(other.main[i].unfinished);
   }
-  for (std::size_t i = 0; i < std::min(limits.size(), other.limits.size()); ++i)
+  for (std::size_t i = 0; i < std::min(limits.size(), other.limits.size()); ++i) {
+    if (other.limits[i].state > limits[i].state) limits[i].actual = other.limits[i].actual;
     limits[i].state = std::max(limits[i].state, other.limits[i].state);
+    limits[i].has_evidence |= other.limits[i].has_evidence;
+  }
 }
 
 bool Measurements::has_samples() const { return !std::ranges::all_of(main, &MainMeasurement::is_empty); }

@@ -8,6 +8,7 @@ verdict_sources = files(
   'packed_numbers.cpp',
   'raft_activity_tally.cpp',
   'record.cpp',
+  'record_json.cpp',
   'report.cpp',
   'tally.cpp',
   'tally_json.cpp',

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/engine/verdict/record.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {

@@ -29,7 +29,7 @@ std::string raft_activity_text(const tools::Tally& tally) {
 
 std::optional<Doubt> too_few_leader_changes(const tools::Tally& tally) {
   const auto found = tally.obligations.find(sim::obligation_id(sim::topics::property, leader_changes.property.name));
-  if (found == tally.obligations.end() || tally.is_partial || tally.has_failure) return std::nullopt;
+  if (found == tally.obligations.end() || tally.is_partial || tally.has_new_failure()) return std::nullopt;
   const std::uint64_t changes = found->second.met;
   if (changes >= tally.passing_runs) return std::nullopt;
   return Doubt{

@@ -1,12 +1,102 @@
-// Lists where a reader knows the order, so that thousands of lines stay small.
+// A run fails if it misses one of its scenario's expectations. By default the only one is that nothing is violated.
 #include "tools/engine/verdict/record.hpp"
 
 #include <algorithm>
+#include <array>
 
-#include "sim/scenario/guarded_json.hpp"
-#include "tools/engine/verdict/packed_numbers.hpp"
+#include <fmt/format.h>
+
+#include "sim/plan/needs.hpp"
+#include "sim/plan/simulator_limit.hpp"
+#include "sim/world/event_text.hpp"
 
 namespace orrery::campaign {
+namespace {
+
+/// Which assumption broke and where in the code, without the place in this run that follows it.
+std::string broken_assumption(const std::string& failure) {
+  if (sim::is_handler_failure(failure)) return sim::cause_in(failure);
+  return failure.substr(0, failure.find(" in event "));  // of a process that died
+}
+
+std::string cause_of_hang(const std::string& failure) {
+  if (sim::is_simulator_limit(failure)) return std::string(sim::simulator_limit);
+  return failure.starts_with("time stands still") ? "time stands still" : "too many events";
+}
+
+std::string node_name(const sim::Plan& plan, NodeId node) {
+  return node == no_node ? std::string() : plan.nodes.at(node.value).name;
+}
+
+Failure failure_of(const sim::Plan& plan, const sim::RunResult& result, const sim::ExpectationReport& missed) {
+  Failure failure;
+  failure.events = result.events;
+  failure.at_ns = result.simulated.count();
+  failure.evidence = result.failure;
+  failure.last_lines = result.remarks.last_lines;
+  failure.failed_tests = result.remarks.failed_tests;
+  switch (result.outcome) {
+    case sim::RunOutcome::violation:
+      failure.claim = result.violation->claim;
+      failure.at_ns = result.violation->at.count();
+      failure.node = node_name(plan, result.violation->node);
+      failure.evidence = result.violation->evidence;
+      break;
+    case sim::RunOutcome::crash:
+      failure.claim = "crash";
+      failure.signature = {broken_assumption(result.failure)};
+      break;
+    case sim::RunOutcome::hang:
+      failure.claim = "hang";
+      failure.signature = {cause_of_hang(result.failure)};
+      break;
+    case sim::RunOutcome::stuck:
+      failure.claim = "stuck";
+      failure.signature = {"a step could not be taken"};
+      break;
+    case sim::RunOutcome::pass:
+      failure.claim = "expectation";
+      failure.signature = {missed.what};
+      failure.evidence = fmt::format("{}: expected {}, got {}", missed.what, missed.expected, missed.actual);
+      break;
+  }
+  return failure;
+}
+
+SeedRecord::Claim counts_of(const sim::Plan& plan, const sim::RunResult& run, const sim::ClaimReport& claim) {
+  const ClaimInfo& info = claim.info;
+  // A campaign does not wait for what a feature does that is off.
+  const bool is_off =
+      plan.is_fuzzed() && info.kind == ClaimKind::sometimes && !sim::has_what_it_needs(plan, info.needs);
+  const bool is_violated = claim.broken || (run.violation && run.violation->claim == info.name);
+  return {std::string(info.name),
+          info.kind,
+          claim.checks,
+          info.kind > ClaimKind::step && claim.holds,
+          claim.ignored || is_off,
+          is_violated && !claim.ignored};
+}
+
+void add_failure(const sim::Plan& plan, const sim::RunResult& run, SeedRecord& record) {
+  const bool has_passed = run.outcome == sim::RunOutcome::pass;
+  const auto missed = std::ranges::find(run.expectations, false, &sim::ExpectationReport::ok);
+  const bool has_missed = missed != run.expectations.end();
+  // In a campaign, an expected violation is an obligation: some seed has to show it, but not each.
+  if (plan.is_fuzzed() && plan.expect.kind == sim::Expectation::Kind::violates) {
+    record.shown.emplace();
+    if (has_passed) return;
+    if (!run.expectations.empty() && run.expectations.front().ok) {  // that is the outcome
+      if (!has_missed) record.shown = run.violation ? run.violation->claim : broken_assumption(run.failure);
+      return;
+    }
+  }
+  if (has_missed)
+    record.failure = failure_of(plan, run, *missed);
+  else if (!has_passed && run.expectations.empty())  // its first boot failed, or its process died
+    record.failure = failure_of(plan, run, {});
+}
+
+}  // namespace
 
 void add_explored(std::optional<Explored>& sum, const std::optional<Explored>& part) {
   if (!part) return;
@@ -15,147 +105,23 @@ void add_explored(std::optional<Explored>& sum, const std::optional<Explored>& p
   sum->states += part->states;
 }
 
-void add_rare(const SeedRecord& record, Json& json) {
-  if (!record.coverage_points.empty()) json["did"] = record.coverage_points;
-  if (record.failure) json["failure"] = json_of(*record.failure);
-  if (record.shown) json["shown"] = *record.shown;
-  if (record.choices) json["pct"] = Json::array({record.choices->chains, record.choices->steps});
-  if (!record.mutations.empty()) json["mutations"] = json_of(record.mutations);
-  if (!record.features.empty()) json["features"] = record.features;
-  if (record.explored) json["explored"] = Json::array({record.explored->moments, record.explored->states});
-  if (!record.found.empty()) json["found"] = record.found;
-  if (!record.warnings.empty()) json["warnings"] = record.warnings;
-  for (const SeedRecord::Claim& each : record.claims)
-    if (each.violated) json["violated"].push_back(each.name);
-  if (record.measurements.has_samples() || !record.measurements.limits.empty())
-    json["samples"] = packed(record.measurements);
-  if (const auto& all = record.evidence)
-    json["met"] = Json::array({all->faults_fired, all->operations_succeeded, all->checks_after_fault});
-}
-
-void read_rare(const Json& json, SeedRecord& record) {
-  if (json.contains("did")) record.coverage_points = json.at("did").get<std::string>();
-  if (json.contains("failure")) record.failure = read_failure(json.at("failure"));
-  if (json.contains("shown")) record.shown = json.at("shown").get<std::string>();
-  if (json.contains("pct"))
-    record.choices = {json.at("pct").at(0).get<std::uint64_t>(), json.at("pct").at(1).get<std::uint64_t>()};
-  if (json.contains("mutations")) record.mutations = read_mutations(json.at("mutations"));
-  if (json.contains("features")) record.features = json.at("features").get<std::vector<std::uint64_t>>();
-  if (json.contains("explored"))
-    record.explored = {json.at("explored").at(0).get<std::uint64_t>(), json.at("explored").at(1).get<std::uint64_t>()};
-  if (json.contains("found")) record.found = json.at("found").get<std::string>();
-  if (json.contains("warnings")) record.warnings = json.at("warnings").get<std::vector<std::string>>();
-  if (const auto violated = json.find("violated"); violated != json.end())
-    for (SeedRecord::Claim& each : record.claims) each.violated = std::ranges::count(*violated, Json(each.name)) > 0;
-  if (json.contains("samples")) record.measurements = unpacked_measurements(json.at("samples").get<std::string>());
-  if (const auto met = json.find("met"); met != json.end()) record.evidence = {met->at(0), met->at(1), met->at(2)};
-}
-
-std::string_view json_reason(const Json::exception& error) {
-  const std::string_view text = error.what();
-  const std::size_t behind = text.starts_with("[json.exception.") ? text.find("] ") : std::string_view::npos;
-  return behind == std::string_view::npos ? text : text.substr(behind + 2);
-}
-
-Json json_of(const Obligation& obligation) {
-  if (obligation.met > 0) return obligation.id;
-  const Doubt& doubt = obligation.doubt;
-  return Json::array({obligation.id, obligation.level, doubt.name, doubt.kind, doubt.reason, doubt.remedy,
-                      obligation.can_dismiss, obligation.cause});
-}
-
-Obligation read_obligation(const Json& json, std::uint64_t met) {
-  if (json.is_string()) return {json, met, ObligationLevel::waived};
-  return {json.at(0),
-          met,
-          enum_numbered<ObligationLevel>(json.at(1)),
-          {json.at(2), enum_numbered<DoubtKind>(json.at(3)), json.at(4), json.at(5)},
-          json.at(6),
-          json.at(7)};
-}
-
-Json json_of(const std::vector<Remarks::Output>& outputs) {
-  Json json = Json::object();
-  for (const Remarks::Output& each : outputs) json[each.node] = each.lines;
-  return json;
-}
-
-Json json_of(const Failure& failure) {
-  Json json{{"claim", failure.claim}, {"trail", failure.signature}, {"events", failure.events},
-            {"at_ns", failure.at_ns}, {"node", failure.node},       {"evidence", failure.evidence}};
-  if (!failure.last_lines.empty()) json["last_lines"] = json_of(failure.last_lines);
-  for (const Remarks::FailedTest& test : failure.failed_tests)
-    json["failed_tests"].push_back({{"job", test.job}, {"name", test.name}, {"message", test.message}});
-  return json;
-}
-
-Failure read_failure(const Json& json) {
-  Failure failure{json.at("claim").get<std::string>(),    json.at("trail").get<std::vector<std::string>>(),
-                  json.at("events").get<std::uint64_t>(), json.at("at_ns").get<std::int64_t>(),
-                  json.at("node").get<std::string>(),     json.at("evidence").get<std::string>()};
-  if (json.contains("last_lines"))
-    for (const auto& [node, lines] : json.at("last_lines").items())
-      failure.last_lines.push_back({node, lines.get<std::vector<std::string>>()});
-  for (const Json& test : json.value("failed_tests", Json::array()))
-    failure.failed_tests.push_back(
-        {test.at("job").get<std::string>(), test.at("name").get<std::string>(), test.at("message").get<std::string>()});
-  return failure;
-}
-
-Json json_of(const std::vector<sim::Mutation>& mutations) {
-  Json json = Json::array();
-  for (const sim::Mutation& each : mutations) json.push_back(Json::array({each.which, each.when, each.seed}));
-  return json;
-}
-
-std::vector<sim::Mutation> read_mutations(const Json& json) {
-  std::vector<sim::Mutation> mutations;
-  for (const Json& each : json)
-    mutations.push_back(
-        {each.at(0).get<std::uint32_t>(), each.at(1).get<std::uint32_t>(), each.at(2).get<std::uint64_t>()});
-  return mutations;
-}
-
-std::string line_of(const SeedRecord& record) {
-  Json claims = Json::array();
-  for (const SeedRecord::Claim& each : record.claims)
-    claims.push_back(Json::array({each.name, each.kind, each.checks, each.reached, each.ignored}));
-  Json faults = Json::array();
-  for (const SeedRecord::Fault& each : record.faults)
-    faults.push_back(Json::array({each.id, each.fired, each.skipped, each.owed}));
-  Json json{{"scenario", record.scenario},
-            {"seed", record.seed},
-            {"outcome", record.outcome},
-            {"events", record.events},
-            {"simulated_ns", record.simulated_ns}};
-  json["digest"] = Json::array({record.digest.low, record.digest.high});
-  json["claims"] = std::move(claims);
-  json["faults"] = std::move(faults);
-  Json& obligations = json["obligations"] = Json::array();
-  for (const Obligation& each : record.obligations) obligations.push_back(Json::array({json_of(each), each.met}));
-  add_rare(record, json);
-  return trace::line_of(json);
-}
-
-SeedRecord read_record(std::string_view line) {
-  const Json json = scenario::parse_json(line);
-  SeedRecord record;
-  record.scenario = json.at("scenario").get<std::uint64_t>();
-  record.seed = json.at("seed").get<std::uint64_t>();
-  record.outcome = enum_numbered<sim::RunOutcome>(json.at("outcome").get<std::uint64_t>());
-  record.events = json.at("events").get<std::uint64_t>();
-  record.simulated_ns = json.at("simulated_ns").get<std::int64_t>();
-  record.digest.low = json.at("digest").at(0).get<std::uint64_t>();
-  record.digest.high = json.at("digest").at(1).get<std::uint64_t>();
-  for (const Json& each : json.at("claims"))
-    record.claims.push_back({each.at(0).get<std::string>(), enum_numbered<ClaimKind>(each.at(1).get<std::uint64_t>()),
-                             each.at(2).get<std::uint64_t>(), each.at(3).get<bool>(), each.at(4).get<bool>()});
-  for (const Json& each : json.at("faults"))
-    record.faults.push_back({each.at(0).get<std::string>(), each.at(1).get<std::uint64_t>(),
-                             each.at(2).get<std::uint64_t>(), each.at(3).get<bool>()});
-  if (const auto obligations = json.find("obligations"); obligations != json.end())
-    for (const Json& each : *obligations) record.obligations.push_back(read_obligation(each.at(0), each.at(1)));
-  read_rare(json, record);
+SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::RunResult& run) {
+  SeedRecord record{.scenario = position,
+                    .seed = run.seed,
+                    .outcome = run.outcome,
+                    .obligations = run.remarks.obligations,
+                    .warnings = run.remarks.warnings,
+                    .evidence = run.remarks.evidence,
+                    .measurements = tools::measurements_for(plan),
+                    .events = run.events,
+                    .simulated_ns = run.simulated.count(),
+                    .digest = run.digest};
+  for (const sim::ClaimReport& claim : run.claims) record.claims.push_back(counts_of(plan, run, claim));
+  for (const sim::FaultReport& fault : run.faults)
+    record.faults.push_back({fault.id, fault.fired, fault.skipped, fault.is_owed});
+  record.measurements.measure(std::array{&run});
+  for (const sim::ExpectationReport& each : run.expectations) record.measurements.note(each);
+  add_failure(plan, run, record);
   return record;
 }
 

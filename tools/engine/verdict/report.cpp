@@ -110,7 +110,6 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
   add_explored(into.explored, other.explored);
   into.join(other);
   into.measurements.join(other.measurements);
-  into.failed += other.failed;
   into.shown.seeds += other.shown.seeds;
   take_telling(into.shown.telling, other.shown.telling);
   into.events += other.events;
@@ -167,6 +166,17 @@ std::string ScenarioTally::label() const {
   return label;
 }
 
+ScenarioTally empty_tally(const sim::Plan& plan) {
+  ScenarioTally tally;
+  tally.file = plan.file;
+  tally.name = plan.name;
+  tally.variant = plan.variant;
+  tally.sweep = plan.sweep;
+  tally.system = plan.system->name;
+  tally.mutants = plan.mutants;
+  return tally;
+}
+
 double pct_bound(const Choices& choices, std::uint32_t depth) {
   return 1 / (static_cast<double>(choices.chains) *
               std::pow(static_cast<double>(choices.steps), static_cast<double>(depth - 1)));
@@ -194,7 +204,7 @@ std::string group_of(const Failure& failure) {
 
 void Report::add(const SeedRecord& record) {
   ScenarioTally& tally = scenarios.at(record.scenario);
-  tally.add(record, record.mutations.empty());
+  tally.add(record);
   tally.measurements.join(record.measurements);
   take_most(tally.choices, record.choices);
   add_explored(tally.explored, record.explored);
@@ -210,7 +220,7 @@ void Report::add(const SeedRecord& record) {
   std::size_t point = 0;
   for (auto& [name, count] : tally.coverage_points) count += is_covered(record.coverage_points, point++) ? 1U : 0U;
   add_shown(tally.shown, record);
-  if (record.failure) add_failure(record);
+  if (record.failure) add_to_group(record);
 }
 
 Group group_with(const SeedRecord& record) {
@@ -230,6 +240,10 @@ Group group_with(const SeedRecord& record) {
 
 void Report::add_failure(const SeedRecord& record) {
   ++scenarios.at(record.scenario).failed;
+  add_to_group(record);
+}
+
+void Report::add_to_group(const SeedRecord& record) {
   const Group group = group_with(record);
   const FailedSeed failed{record.scenario, record.seed, group.id, record.failure->events};
   failures.insert(std::upper_bound(failures.begin(), failures.end(), failed, comes_before), failed);

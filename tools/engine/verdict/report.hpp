@@ -51,7 +51,6 @@ struct ScenarioTally : tools::Tally {
   std::vector<std::string>
       not_judged;  ///< its limits on figures over all of its own runs, which a campaign cannot check
 
-  std::uint64_t failed = 0;  ///< seeds that are not as expected
   std::uint64_t events = 0;
   std::int64_t simulated_ns = 0;
   Digest digest;  ///< the sum of what identifies each seed's run
@@ -136,7 +135,7 @@ struct Report {
   std::uint64_t jobs = 0;
   std::uint64_t second_chances = 0;  ///< runs that were made once more because their process had died
 
-  /// Its failure is in the group of its own signature until join_groups().
+  /// Every command adds up its runs with this. A failure is in the group of its own signature until join_groups().
   void add(const SeedRecord& record);
   /// Adds only the failure, for a seed that was added as a pass.
   void add_failure(const SeedRecord& record);
@@ -149,6 +148,9 @@ struct Report {
   void give_to(const std::string& cause, const std::string& group);
   [[nodiscard]] std::uint64_t seeds_run() const;
   [[nodiscard]] std::uint64_t events() const;
+
+ private:
+  void add_to_group(const SeedRecord& record);
 };
 
 /// pct: 1/(n k^(d-1)) for the most chains and steps that a run had, the least chance of any run of the scenario to find
@@ -174,8 +176,12 @@ struct Report {
 /// What the seeds that ran can say. Where its failures ended a campaign, that is nothing of claims that were not
 /// reached or judged yet, nor of faults that did not fire: those are out of the question here.
 [[nodiscard]] Report as_far_as_it_went(Report report);
-/// By scenario: the tally of its seeds, with what only the campaign as a whole knows. That is which failures are new,
-/// whether all seeds have run, and what its options require.
+/// What a report says of a scenario before any run.
+[[nodiscard]] ScenarioTally empty_tally(const sim::Plan& plan);
+/// The sum of the runs of the scenario at this position, in which the failures of known groups do not count.
+[[nodiscard]] tools::Tally tally_of_runs(const Report& report, std::uint64_t position);
+/// That tally, with what only the campaign as a whole knows: whether all seeds have run, and what its options require.
+[[nodiscard]] tools::Tally tally_of(const Report& report, std::uint64_t position);
 [[nodiscard]] std::vector<tools::Tally> tallies_of(const Report& report);
 
 /// How often the failure showed in the scenario of its example.

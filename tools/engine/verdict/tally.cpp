@@ -5,10 +5,10 @@
 #include <functional>
 #include <tuple>
 
-#include "sim/plan/needs.hpp"
-
 namespace orrery::tools {
 namespace {
+
+using campaign::SeedRecord;
 
 void add_claim(ClaimTally& into, const ClaimTally& more) {
   into.kind = std::max(into.kind, more.kind);  // an assertion counts as `always` in seeds that never print it
@@ -30,7 +30,7 @@ void add_fault(FaultTally& into, const FaultTally& more) {
 
 constexpr std::uint64_t one_if(bool condition) { return condition ? 1 : 0; }
 
-ClaimTally tally_of(const RunCounts::Claim& claim, std::uint64_t seed) {
+ClaimTally tally_of(const SeedRecord::Claim& claim, std::uint64_t seed) {
   const bool is_reached = claim.reached && !claim.ignored;
   return {claim.kind,
           claim.checks,
@@ -79,27 +79,6 @@ std::string root_cause_of(const Tally& tally, std::string_view id) {
 
 }  // namespace
 
-RunCounts counts_of(const sim::Plan& plan, const sim::RunResult& run) {
-  RunCounts counts{.seed = run.seed,
-                   .outcome = run.outcome,
-                   .obligations = run.remarks.obligations,
-                   .warnings = run.remarks.warnings,
-                   .evidence = run.remarks.evidence};
-  for (const sim::ClaimReport& claim : run.claims) {
-    const ClaimInfo& info = claim.info;
-    // A campaign does not wait for what a feature does that is off.
-    const bool is_off =
-        plan.is_fuzzed && info.kind == ClaimKind::sometimes && !sim::has_what_it_needs(plan, info.needs);
-    const bool is_violated = claim.broken || (run.violation && run.violation->claim == info.name);
-    counts.claims.push_back({std::string(info.name), info.kind, claim.checks,
-                             info.kind > ClaimKind::step && claim.holds, claim.ignored || is_off,
-                             is_violated && !claim.ignored});
-  }
-  for (const sim::FaultReport& fault : run.faults)
-    counts.faults.push_back({fault.id, fault.fired, fault.skipped, fault.must_fire && fault.over_all_runs});
-  return counts;
-}
-
 void ObligationTally::join(const ObligationTally& other) {
   const ObligationLevel weakest = level == ObligationLevel::waived || other.level == ObligationLevel::waived
                                       ? std::max(level, other.level)
@@ -113,14 +92,15 @@ void ObligationTally::join(const ObligationTally& other) {
   runs_unmet += other.runs_unmet;
 }
 
-void Tally::add(const RunCounts& run, bool has_own_seed) {
+void Tally::add(const SeedRecord& run) {
   ++runs;
+  failed += one_if(run.failure.has_value());
   ++outcomes.at(static_cast<std::size_t>(run.outcome));
-  for (const RunCounts::Claim& each : run.claims) add_claim(claims[each.name], tally_of(each, run.seed));
-  for (const RunCounts::Fault& each : run.faults)
+  for (const SeedRecord::Claim& each : run.claims) add_claim(claims[each.name], tally_of(each, run.seed));
+  for (const SeedRecord::Fault& each : run.faults)
     add_fault(faults[each.id], {each.fired, each.skipped, one_if(each.fired > 0), each.owed});
   for (const Obligation& each : run.obligations)
-    obligations[each.id].join(tally_of(each, has_own_seed ? std::optional(run.seed) : std::nullopt));
+    obligations[each.id].join(tally_of(each, run.mutations.empty() ? std::optional(run.seed) : std::nullopt));
   for (const std::string& each : run.warnings) ++warnings[each];
   if (!run.evidence) return;
   add_evidence(*run.evidence);
@@ -130,9 +110,9 @@ void Tally::add(const RunCounts& run, bool has_own_seed) {
 }
 
 void Tally::join(const Tally& other) {
-  is_strict = is_strict || other.is_strict;
-  has_failure = has_failure || other.has_failure;
   runs += other.runs;
+  failed += other.failed;
+  known += other.known;
   for (std::size_t i = 0; i < outcomes.size(); ++i) outcomes[i] += other.outcomes[i];
   add_evidence(other.evidence);
   passing_runs += other.passing_runs;
@@ -155,6 +135,10 @@ void Tally::add_overall(const Obligation& obligation) {
   obligations[obligation.id].join(own);
 }
 
+void Tally::add_disproved(const std::string& id, const std::string& reason) {
+  obligations[id] = {.level = ObligationLevel::expected, .doubt = {"", DoubtKind::unfinished, reason}};
+}
+
 ClaimStatus Tally::status_of(const ClaimTally& claim) const {
   if (claim.violated > 0) return ClaimStatus::violated;
   if (claim.judged == 0) return claim.ignored >= runs ? ClaimStatus::ignored : ClaimStatus::not_judged;
@@ -162,19 +146,31 @@ ClaimStatus Tally::status_of(const ClaimTally& claim) const {
   return claim.kind == ClaimKind::eventually && claim.reached == 0 ? ClaimStatus::not_judged : ClaimStatus::held;
 }
 
+// The state of an obligation is that of the first row that applies:
+//
+//   level      kind of doubt   condition                                    state
+//   any        unexercised     some run met it                              met
+//   waived     any                                                          met if some run met it, else waived
+//   wanted     no_evidence     one run had faults, load and checks          met
+//   any        unexercised     runs are missing, as in one shard            deferred
+//   expected   any                                                          failed
+//   wanted     either of those a run failed, and might have met it          deferred
+//   wanted     any                                                          open
+//
+// Only what runs have asked for can be met by another run or deferred. The verdict is "violated" if a run has a new
+// failure or an obligation has failed, else "undecided" if one is open, and else "passed".
 ObligationState Tally::state_of(const ObligationTally& obligation) const {
   using enum ObligationState;
+  const bool is_unexercised = obligation.doubt.kind == DoubtKind::unexercised;
+  const bool needs_one_run = obligation.runs_unmet > 0 && is_unexercised;
+  const bool needs_evidence = obligation.runs_unmet > 0 && obligation.doubt.kind == DoubtKind::no_evidence;
+  if (is_unexercised && obligation.runs_met > 0) return met;
   if (obligation.level == ObligationLevel::waived) return obligation.runs_met > 0 ? met : waived;
-  const DoubtKind kind = obligation.doubt.kind;
-  if (kind == DoubtKind::unexercised && obligation.runs_met > 0) return met;
-  if (obligation.runs_unmet == 0) return open;
-  // Runs that end at a failure may be just those that would have met it.
-  if (kind == DoubtKind::no_evidence) return runs_with_evidence > 0 ? met : has_failure ? deferred : open;
-  if (kind != DoubtKind::unexercised) return open;  // every run has to meet it
-  if (is_partial) return deferred;
-  if (obligation.level == ObligationLevel::expected || (obligation.level == ObligationLevel::required && !is_strict))
-    return failed;
-  return has_failure ? deferred : open;
+  if (needs_evidence && runs_with_evidence > 0) return met;
+  if (needs_one_run && is_partial) return deferred;
+  if (obligation.level == ObligationLevel::expected) return ObligationState::failed;
+  if ((needs_one_run || needs_evidence) && has_new_failure()) return deferred;
+  return open;
 }
 
 std::vector<ListedObligation> Tally::listed() const {
@@ -196,14 +192,8 @@ std::vector<ListedObligation> Tally::listed(ObligationState state) const {
 TestVerdict Tally::verdict() const {
   ObligationState worst = ObligationState::met;
   for (const auto& [id, each] : obligations) worst = std::max(worst, state_of(each));
-  if (has_failure || worst == ObligationState::failed) return TestVerdict::violated;
+  if (has_new_failure() || worst == ObligationState::failed) return TestVerdict::violated;
   return worst == ObligationState::open ? TestVerdict::undecided : TestVerdict::passed;
-}
-
-bool Tally::blocks() const {
-  return is_strict || std::ranges::any_of(obligations, [this](const auto& each) {
-           return each.second.level == ObligationLevel::blocking && state_of(each.second) == ObligationState::open;
-         });
 }
 
 TestVerdict worst_verdict(std::span<const Tally> all) {
@@ -213,9 +203,8 @@ TestVerdict worst_verdict(std::span<const Tally> all) {
 }
 
 ExitStatus exit_status_of(std::span<const Tally> all) {
-  if (worst_verdict(all) == TestVerdict::violated) return finding;
-  const auto is_blocked = [](const Tally& each) { return each.blocks() && each.verdict() == TestVerdict::undecided; };
-  return std::ranges::any_of(all, is_blocked) ? undecided : as_expected;
+  const TestVerdict worst = worst_verdict(all);
+  return worst == TestVerdict::violated ? finding : worst == TestVerdict::undecided ? undecided : as_expected;
 }
 
 }  // namespace orrery::tools

@@ -1,9 +1,8 @@
-// The tally gives every command its verdict. It adds up what runs have counted, in any order and from any process or
-// machine, so `run`, `fuzz`, `merge`, `recheck` and C++ tests cannot disagree.
+// The tally gives every command its verdict. It adds up the records of runs, in any order and from any process or
+// machine, so `run`, `fuzz`, `merge`, `recheck`, `live` and C++ tests cannot disagree.
 //
 // An obligation (sim/run/obligations.hpp) is open from the moment that a run asks for it, and only a count closes it.
-// A run that does not mention it changes nothing. The verdict is "violated" if something was seen to go wrong, else
-// "undecided" if an obligation is open, and else "passed".
+// A run that does not mention it changes nothing. The table in tally.cpp turns the obligations into the verdict.
 #pragma once
 
 #include <array>
@@ -12,44 +11,22 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "algorithms/process/remarks.hpp"
-#include "sim/run/run.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/engine/verdict/record.hpp"
 
 namespace orrery::tools {
 
 /// From best to worst.
 enum class TestVerdict : std::uint8_t { passed, undecided, violated };
 
-/// What the tally needs of one run.
-struct RunCounts {
-  struct Claim {
-    std::string name;
-    ClaimKind kind{};
-    std::uint64_t checks = 0;
-    bool reached = false;  ///< sometimes, eventually: it came true
-    bool ignored = false;
-    bool violated = false;
-  };
-  struct Fault {
-    std::string id;
-    std::uint64_t fired = 0;
-    std::uint64_t skipped = 0;
-    bool owed = false;  ///< it recurs and has no `chance`, so some run has to fire it
-  };
-
-  std::uint64_t seed = 0;
-  sim::RunOutcome outcome{};
-  std::vector<Claim> claims{};
-  std::vector<Fault> faults{};
-  std::vector<Obligation> obligations{};
-  std::vector<std::string> warnings{};
-  std::optional<PassEvidence> evidence{};  ///< nothing: none was recorded, as when its process died
-};
-
-[[nodiscard]] RunCounts counts_of(const sim::Plan& plan, const sim::RunResult& run);
+/// The word that opens a report: `passed`, `undecided` or `failed`.
+[[nodiscard]] constexpr std::string_view opening_word(TestVerdict verdict) {
+  return verdict == TestVerdict::violated ? "failed" : verdict == TestVerdict::undecided ? "undecided" : "passed";
+}
 
 enum class ClaimStatus : std::uint8_t { held, violated, not_judged, reached, not_reached, ignored };
 
@@ -68,7 +45,7 @@ struct FaultTally {
   std::uint64_t fired = 0;
   std::uint64_t skipped = 0;
   std::uint64_t seeds = 0;  ///< in which it fired
-  bool owed = false;        ///< see RunCounts::Fault
+  bool owed = false;        ///< see SeedRecord::Fault
 };
 
 /// An obligation over all runs.
@@ -103,11 +80,11 @@ struct ListedObligation : ObligationTally {
 
 /// What is known about one scenario, history or saved failure.
 struct Tally {
-  bool is_strict = false;    ///< undecided has an exit status of its own
-  bool has_failure = false;  ///< that counts; the caller knows which failures are expected or known
-  bool is_partial = false;   ///< these are only some of the runs
+  bool is_partial = false;  ///< these are only some of the runs
 
   std::uint64_t runs = 0;
+  std::uint64_t failed = 0;  ///< runs whose record has a failure
+  std::uint64_t known = 0;   ///< of those, the ones whose bug the user has declared known
   std::array<std::uint64_t, enum_names<sim::RunOutcome>.size()> outcomes{};
   PassEvidence evidence{};
   std::uint64_t passing_runs = 0;        ///< without a violation
@@ -117,16 +94,16 @@ struct Tally {
   std::map<std::string, ObligationTally> obligations{};
   std::map<std::string, std::uint64_t> warnings{};  ///< and in how many runs each was given
 
-  /// `has_own_seed`: the seed alone repeats the run.
-  void add(const RunCounts& run, bool has_own_seed = true);
+  void add(const campaign::SeedRecord& run);
   void join(const Tally& other);
   void add_evidence(const PassEvidence& more);
   /// Adds an obligation of the result as a whole, which no run makes up for.
   void add_overall(const Obligation& obligation);
-  void add_doubt(const Doubt& doubt, ObligationLevel level = ObligationLevel::wanted) {
-    add_overall({doubt.name, 0, level, doubt});
-  }
+  void add_doubt(const Doubt& doubt) { add_overall({doubt.name, 0, ObligationLevel::wanted, doubt}); }
+  /// An obligation is disproved by something other than one run: by a history, a search, or all runs together.
+  void add_disproved(const std::string& id, const std::string& reason);
 
+  [[nodiscard]] bool has_new_failure() const { return failed > known; }
   [[nodiscard]] ClaimStatus status_of(const ClaimTally& claim) const;
   [[nodiscard]] ObligationState state_of(const ObligationTally& obligation) const;
   /// All obligations, in the order of their IDs.
@@ -134,8 +111,6 @@ struct Tally {
   [[nodiscard]] std::vector<ListedObligation> listed(ObligationState state) const;
 
   [[nodiscard]] TestVerdict verdict() const;
-  /// Whether being undecided changes the exit status.
-  [[nodiscard]] bool blocks() const;
   /// Whether it has passed, and with checks after a fault. Dismissing a doubt does not make up for those.
   [[nodiscard]] bool supports_confidence() const {
     return verdict() == TestVerdict::passed && runs_with_evidence > 0 && evidence.checks_after_fault > 0;
@@ -144,7 +119,7 @@ struct Tally {
 
 [[nodiscard]] TestVerdict worst_verdict(std::span<const Tally> all);
 
-/// 1 if any is violated, else 4 if one that blocks is undecided, else 0.
+/// 1 if any is violated, else 4 if any is undecided, else 0.
 [[nodiscard]] ExitStatus exit_status_of(std::span<const Tally> all);
 [[nodiscard]] inline ExitStatus exit_status_of(const Tally& one) { return exit_status_of(std::span(&one, 1)); }
 

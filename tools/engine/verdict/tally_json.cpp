@@ -10,6 +10,7 @@
 #include "algorithms/process/sorting.hpp"
 #include "sim/plan/doubts.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/engine/verdict/migration/levels.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -42,7 +43,7 @@ ObligationTally read_obligation(const trace::Json& json) {
   ObligationTally each{json.at("met"), json.at("runs_met"), json.at("runs_unmet")};
   if (!json.contains("unmet")) return each;
   const trace::Json& unmet = json.at("unmet");
-  each.level = enum_at<ObligationLevel>(unmet, "level");
+  each.level = stored_level(unmet.at("level"));
   each.doubt = {unmet.at("name"), enum_at<DoubtKind>(unmet, "kind"), unmet.at("reason"), unmet.at("advice")};
   each.can_dismiss = unmet.at("can_dismiss");
   each.cause = unmet.at("cause");
@@ -79,7 +80,7 @@ std::map<std::string, std::uint64_t> warnings_and_doubts(const Tally& tally) {
 
 void add_tally_json(const Tally& tally, trace::Json& object) {
   object["verdict"] = word_of(tally.verdict());
-  object["strict"] = tally.blocks();
+  object["strict"] = true;
   object["evidence"] = {{"faults_fired", tally.evidence.faults_fired},
                         {"operations_succeeded", tally.evidence.operations_succeeded},
                         {"checks_after_fault", tally.evidence.checks_after_fault},
@@ -96,7 +97,6 @@ void add_tally_json(const Tally& tally, trace::Json& object) {
 void read_tally_json(const trace::Json& object, Tally& tally) {
   if (object.contains("warnings")) object.at("warnings").get_to(tally.warnings);
   const trace::Json& evidence = object.at("evidence");
-  tally.is_strict = object.at("strict");
   tally.evidence = {evidence.at("faults_fired"), evidence.at("operations_succeeded"),
                     evidence.at("checks_after_fault")};
   tally.passing_runs = evidence.at("passing_runs");

@@ -84,7 +84,7 @@ void RaftActivityCounter::list_obligations(const sim::Plan& plan, sim::Obligatio
     const bool is_left_out = std::ranges::any_of(
         plan.claims, [&](const sim::ClaimSetup& each) { return each.name == name && each.ignored; });
     const std::optional<std::uint64_t> met = counts_.at(i);
-    if (met && !is_left_out && plan.is_fuzzed)
+    if (met && !is_left_out && plan.is_fuzzed())
       list.count(sim::obligation_id(sim::topics::property, activity.property.name), *met, sim::doubts::property,
                  fmt::format("no seed had any {}", activity.noun),
                  fmt::format(R"({}; or remove "{}" from "check")", activity.property.reached_by, name))

@@ -34,7 +34,7 @@ void RunNotes::set_failed_tests(NodeId node, const std::vector<FailedTest>& test
 
 bool RunNotes::raise(const DoubtSpec& doubt, NodeId node, std::string reason) {
   const auto is_same = [&](const Raised& each) {
-    return each.doubt == &doubt && (doubt.fails_unless_strict || each.reason == reason);
+    return each.doubt == &doubt && (doubt.kind == DoubtKind::suspicion || each.reason == reason);
   };
   if (std::ranges::none_of(raised_, is_same)) raised_.push_back({&doubt, node, std::move(reason)});
   return is_promoted(doubt);

@@ -10,27 +10,22 @@
 
 namespace orrery::programs::doubts {
 
-inline constexpr bool fails_unless_strict = true;
-
-constexpr DoubtSpec suspicion(std::string_view name, std::string_view property, std::string_view about,
-                              bool fails = false) {
-  return {name, DoubtKind::suspicion, about, {}, property, fails};
+constexpr DoubtSpec suspicion(std::string_view name, std::string_view property, std::string_view about) {
+  return {name, DoubtKind::suspicion, about, {}, property};
 }
 
 inline constexpr DoubtSpec crash_report =
-    suspicion("suspicion.crash_report", "programs.no_report", "output looks like a panic or a sanitizer report",
-              fails_unless_strict);
-inline constexpr DoubtSpec exception = suspicion("suspicion.exception", "programs.no_report",
-                                                 "output looks like an uncaught exception", fails_unless_strict);
+    suspicion("suspicion.crash_report", "programs.no_report", "output looks like a panic or a sanitizer report");
+inline constexpr DoubtSpec exception =
+    suspicion("suspicion.exception", "programs.no_report", "output looks like an uncaught exception");
 inline constexpr DoubtSpec logged_error =
     suspicion("suspicion.logged_error", "programs.no_report",
               "output mentions a programming error, or an exception at the top of a script");
-inline constexpr DoubtSpec new_errors = suspicion("suspicion.new_errors", "programs.no_new_errors",
-                                                  "a server keeps logging a new kind of error", fails_unless_strict);
+inline constexpr DoubtSpec new_errors =
+    suspicion("suspicion.new_errors", "programs.no_new_errors", "a server keeps logging a new kind of error");
 inline constexpr DoubtSpec no_answers =
     suspicion("suspicion.no_answers", "programs.answers",
-              "a client's requests clearly fail more often than before the faults, for the whole time limit",
-              fails_unless_strict);
+              "a client's requests clearly fail more often than before the faults, for the whole time limit");
 inline constexpr DoubtSpec failing_requests =
     suspicion("suspicion.failing_requests", "programs.answers",
               "the last requests fail, but only for a short time, or only those to one server or of one kind");
@@ -41,23 +36,19 @@ inline constexpr DoubtSpec test_failure{"suspicion.test_failure", DoubtKind::sus
                                         R"(list what faults may cause in "system.tolerated_failures")",
                                         "programs.jobs_pass"};
 inline constexpr DoubtSpec port_closed =
-    suspicion("suspicion.port_closed", "programs.comes_back", "a restarted server does not listen on its first port",
-              fails_unless_strict);
-inline constexpr DoubtSpec not_ready =
-    suspicion("suspicion.not_ready", "programs.jobs_finish",
-              "the final checks wait for a server that listens on no port", fails_unless_strict);
+    suspicion("suspicion.port_closed", "programs.comes_back", "a restarted server does not listen on its first port");
+inline constexpr DoubtSpec not_ready = suspicion("suspicion.not_ready", "programs.jobs_finish",
+                                                 "the final checks wait for a server that listens on no port");
 inline constexpr DoubtSpec invalid_assertion =
-    suspicion("suspicion.invalid_assertion", "programs.assertions", "a line resembles an assertion, but is none",
-              fails_unless_strict);
+    suspicion("suspicion.invalid_assertion", "programs.assertions", "a line resembles an assertion, but is none");
 inline constexpr DoubtSpec unchecked_history =
     suspicion("suspicion.unchecked_history", "programs.history_checked",
-              "a line resembles a history entry but is none, or a checker gave up", fails_unless_strict);
+              "a line resembles a history entry but is none, or a checker gave up");
 inline constexpr DoubtSpec invalid_operation =
     suspicion("suspicion.invalid_operation", "programs.history",
-              "a history entry is invalid, and `programs.history_checked` is not checked", fails_unless_strict);
-inline constexpr DoubtSpec unsupported_call =
-    suspicion("suspicion.unsupported_call", "programs.calls_known",
-              "a program got an error from an unsupported system call", fails_unless_strict);
+              "a history entry is invalid, and `programs.history_checked` is not checked");
+inline constexpr DoubtSpec unsupported_call = suspicion("suspicion.unsupported_call", "programs.calls_known",
+                                                        "a program got an error from an unsupported system call");
 
 inline constexpr DoubtSpec history{"unchecked.history", DoubtKind::unfinished,
                                    "a part of the printed history is ambiguous or belongs to no checker"};

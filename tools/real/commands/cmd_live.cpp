@@ -50,7 +50,7 @@ std::vector<sim::RunResult> simulated_runs(const sim::Plan& plan, std::optional<
   return runs;
 }
 
-Json live_report(const Reported& real, const live::LiveRun& run, const live::Beside& beside) {
+Json live_report(const ShownRuns& real, const live::LiveRun& run, const live::Beside& beside) {
   Json figures = Json::array();
   for (const live::Figure& figure : beside.figures) {
     const auto number = [&](std::optional<std::int64_t> value) {
@@ -78,7 +78,7 @@ Json live_report(const Reported& real, const live::LiveRun& run, const live::Bes
           {"only_real", beside.only_real}};
 }
 
-void write_live(Console& console, const Reported& real, const live::LiveRun& run, const live::Beside& beside) {
+void write_live(Console& console, const ShownRuns& real, const live::LiveRun& run, const live::Beside& beside) {
   write_result(console, real);
   if (console.verbosity < 0) return;
   console.out << fmt::format("  real run   {}, {}, {}; the proxy between the nodes ran at most {} behind schedule\n",
@@ -88,13 +88,6 @@ void write_live(Console& console, const Reported& real, const live::LiveRun& run
               << fmt::format("  replayed   {} of real nodes, each with the same result in the simulator\n",
                              counted(run.followed, "event"));
   if (beside.runs > 0) console.out << '\n' << live::text_of(beside);
-}
-
-Reported reported_of(const sim::Plan& plan, const sim::RunResult& result) {
-  SeededRun run{result};
-  if (result.violation && result.violation->node != no_node)
-    run.violated_at = plan.nodes.at(result.violation->node.value).name;
-  return {combined(plan, {std::move(run)}, static_cast<std::uint64_t>(result.simulated.count())), {}};
 }
 
 int live_command(Console& console, const LiveOptions& options) {
@@ -118,7 +111,11 @@ int live_command(Console& console, const LiveOptions& options) {
   } catch (const host::Failure& failure) {
     throw BadInput(failure.what());
   }
-  Reported real = reported_of(plan, run.result);
+  ScenarioRuns made(plan);
+  made.report.wall_ns = static_cast<std::uint64_t>(run.result.simulated.count());
+  made.add(plan, run.result);
+  made.conclude();
+  ShownRuns real(std::move(made));
   real.summary = files.summary(run.result);
   const live::Beside beside = live::beside(plan, run.result, simulated_runs(plan, options.seeds));
   if (options.json)
@@ -127,7 +124,7 @@ int live_command(Console& console, const LiveOptions& options) {
     write_live(console, real, run, beside);
   files.finish(run.result, console);
   if (InterruptWatch::interrupted()) return interrupted;
-  return real.result.as_expected ? as_expected : finding;
+  return exit_status_of(real.tally);
 }
 
 }  // namespace

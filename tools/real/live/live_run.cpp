@@ -14,7 +14,7 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/fault_kinds.hpp"
-#include "sim/run/result_of.hpp"
+#include "sim/run/finish.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "sim/world/twins.hpp"
 #include "tools/real/host/failure.hpp"
@@ -368,8 +368,7 @@ std::string why_not_live(const sim::Plan& plan) {
 }
 
 sim::Plan live_plan(sim::Plan plan) {
-  plan.one_of_many = plan.one_of_many || plan.runs > 1;
-  plan.runs = 1;
+  plan.limit_runs(1);
   plan.questions.clear();
   for (sim::Action& action : plan.faults)
     if (action.lose != Lose::all) action.lose = Lose::unsynced;
@@ -379,26 +378,19 @@ sim::Plan live_plan(sim::Plan plan) {
 LiveRun run_live(const sim::Plan& plan, const std::filesystem::path& folder,
                  const std::vector<sim::Observer*>& observers, bool (*interrupted)()) {
   LiveRun run;
-  run.result.seed = plan.seed;
   Stage stage(plan, folder, run);
-  const auto crashed = [&](const std::exception& error) {
-    run.result.outcome = sim::RunOutcome::crash;
-    run.result.failure = error.what();
-  };
+  sim::RunEnding ending;
   try {
     stage.begin(observers);
-    run.result.cut_short = run.result.interrupted = !stage.go(interrupted);
-    sim::World& world = stage.twins()->world();
-    if (!world.stopped() && !run.result.cut_short) world.settle_claims();
-    world.settle_history();
+    ending.cut_short = ending.interrupted = !stage.go(interrupted);
   } catch (const EnsureFailure& failure) {
-    crashed(failure);
+    ending.crash = failure.what();
   } catch (const Death& death) {
-    crashed(death);
+    ending.crash = death.what();
   }
-  if (stage.twins() == nullptr) return run;
-  run.followed = stage.twins()->followed();
-  run.result = result_of(plan, stage.twins()->world(), std::move(run.result));
+  auto* const twins = stage.twins();
+  if (twins != nullptr) run.followed = twins->followed();
+  run.result = sim::finish_run(plan, plan.seed, twins == nullptr ? nullptr : &twins->world(), std::move(ending));
   return run;
 }
 

@@ -20,8 +20,7 @@ namespace {
 /// The first run of a scenario that has many.
 sim::Plan first_of(const scenario::Scenario& scenario) {
   sim::Plan plan = scenario.plan;
-  plan.one_of_many = plan.one_of_many || plan.runs > 1;
-  plan.runs = 1;
+  plan.limit_runs(1);
   return plan;
 }
 

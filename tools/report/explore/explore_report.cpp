@@ -77,7 +77,6 @@ void write_search_doubts(Console& console, const Tally& tally) {
     console.out << fmt::format("doubt:       {}\n", visible(each.headline));
     for (const std::string& line : each.details()) console.out << fmt::format("             {}\n", visible(line));
   }
-  if (tally.verdict() == TestVerdict::undecided && !tally.blocks()) console.out << not_strict_note << '\n';
 }
 
 Json rare_searches_json(const ModelCheck& result, const RareSearches& rare) {

@@ -425,8 +425,6 @@ std::string plain_summary(const campaign::Report& whole, const std::string& fold
     for (const std::string& line : table_lines(table)) text += fmt::format("  {}\n", line);
   }
   for (std::uint64_t i = 0; i < tallies.size(); ++i) write_scenario(text, report, i, tallies[i], details);
-  if (verdict == TestVerdict::undecided && exit_status_of(tallies) == as_expected && !report.interrupted)
-    text += fmt::format("{}\n", not_strict_note);
   return text + explored_text(report);
 }
 

@@ -207,8 +207,7 @@ void add_doubts(Terms& terms, const std::string& system, std::span<const DoubtSp
                      std::string(doubt.name),
                      system,
                      std::string(doubt.about),
-                     {{"violates", std::string(doubt.property)},
-                      {"promoted", doubt.fails_unless_strict ? "unless the scenario is strict" : ""}}});
+                     {{"violates", std::string(doubt.property)}}});
 }
 
 void add_mutant_specs(Terms& terms, const System& system) {

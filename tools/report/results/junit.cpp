@@ -13,7 +13,6 @@
 #include "sim/plan/doubts.hpp"
 #include "sim/scenario/source_text.hpp"
 #include "tools/base/console/text.hpp"
-#include "tools/engine/fuzz/campaign.hpp"
 #include "tools/engine/signature/deduplication.hpp"
 #include "tools/engine/verdict/tally_json.hpp"
 #include "tools/report/verdict/junit_xml.hpp"
@@ -90,8 +89,7 @@ Case property_case(const Report& report, std::uint64_t scenario, const tools::Ta
     one.message =
         fmt::format("never {} in {} seeds", claim.kind == ClaimKind::sometimes ? "reached" : "checked", tally.runs);
   }
-  for (const std::string_view topic : {sim::topics::property, sim::topics::invariants})
-    apply_obligation(tally, sim::obligation_id(topic, name), one);
+  apply_obligation(tally, sim::obligation_id(sim::topics::property, name), one);
   return one;
 }
 
@@ -140,8 +138,8 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario, const t
   for (const tools::ListedObligation& each : tally.listed()) {
     const std::string_view topic = sim::topic_of(each.id);
     const std::string subject(sim::subject_of(each.id));
-    const bool has_case = topic == sim::topics::fault || topic == sim::topics::invariants ||
-                          (topic == sim::topics::property && tally.claims.contains(subject));
+    const bool has_case =
+        topic == sim::topics::fault || (topic == sim::topics::property && tally.claims.contains(subject));
     // A doubt about a whole run comes and goes, so it is left to the case `decided`.
     if (has_case || subject.empty() || topic == each.doubt.name) continue;
     Case& one =
@@ -160,11 +158,11 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario, const t
   return cases;
 }
 
-/// An error if the result is undecided and that affects the exit status. Violations have cases of their own.
-Case decided_case(const Report& report, const tools::Tally& tally) {
+/// An error if the result is undecided. Violations have cases of their own.
+Case decided_case(const tools::Tally& tally) {
   Case result{"decided", Verdict::passed, {}, {}};
   for (const tools::DoubtText& each : tools::doubt_texts(tally)) {
-    result.outcome = tally.blocks() || report.interrupted ? Verdict::errored : Verdict::skipped;
+    result.outcome = Verdict::errored;
     result.message += (result.message.empty() ? "undecided: " : "; ") + each.headline;
     result.text += fmt::format("{}\n  {}\n", each.headline, fmt::join(each.details(), "\n  "));
     if (const auto& seed = each.obligation.seed)
@@ -211,12 +209,12 @@ double fraction_of_time(const Report& report, const ScenarioTally& of) {
   return sum > 0 ? weight(of) / sum : 0;
 }
 
-tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, const tools::Tally& counts,
-                           const std::string& when) {
+tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, std::size_t number, const std::string& when) {
+  const tools::Tally counts = tally_of(report, scenario);
   const ScenarioTally& tally = report.scenarios[scenario];
   const double seconds = static_cast<double>(report.wall_ns) / 1e9 * fraction_of_time(report, tally);
   tools::JunitSuite suite{.name = tally.label(), .cases = cases_of(report, scenario, counts)};
-  suite.cases.push_back(decided_case(report, counts));
+  suite.cases.push_back(decided_case(counts));
   for (Case& each : suite.cases) {
     each.type = each.name;
     each.name = case_name(each, tally.sweep);
@@ -225,7 +223,7 @@ tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, const t
     each.seconds = seconds / static_cast<double>(suite.cases.size());
   }
   suite.attributes = {{"package", tally.system},
-                      {"id", std::to_string(scenario)},
+                      {"id", std::to_string(number)},
                       {"time", fmt::format("{:.3f}", seconds)},
                       {"timestamp", when},
                       {"hostname", "localhost"}};
@@ -246,37 +244,11 @@ tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, const t
 
 std::string time_text(std::time_t time) { return fmt::format("{:%Y-%m-%dT%H:%M:%S}", fmt::gmtime(time)); }
 
-void add_to_junit(Report& report, const tools::ScenarioRuns& made) {
-  const tools::PlanResult& result = made.result;
-  const std::uint64_t position = report.scenarios.size();
-  ScenarioTally& own = report.scenarios.emplace_back(empty_tally(*result.plan));
-  own.join(result.tally);
-  own.events = result.events;
-  for (const tools::SeededRun& run : made.runs)
-    if (const SeedRecord record = record_of(*result.plan, position, run.result); record.failure)
-      report.add_failure(record);
-  if (result.telling_seed) return;
-  for (const tools::ExpectationResult& each :
-       result.expectations) {  // what only all runs together miss is charged to the first
-    if (each.ok) continue;
-    SeedRecord record;
-    record.scenario = position;
-    record.seed = result.first_seed;
-    record.failure = {"expectation",
-                      {each.what},
-                      0,
-                      0,
-                      "",
-                      fmt::format("{}: expected {}, got {}", each.what, each.expected, each.actual)};
-    report.add_failure(record);
-  }
-}
-
-std::string junit_of(const Report& report, const std::string& when) {
-  const std::vector<tools::Tally> tallies = tallies_of(report);
+std::string junit_of(std::span<const Report> reports, const std::string& when) {
   std::vector<tools::JunitSuite> suites;
-  suites.reserve(tallies.size());
-  for (std::uint64_t i = 0; i < tallies.size(); ++i) suites.push_back(suite_of(report, i, tallies[i], when));
+  for (const Report& report : reports)
+    for (std::uint64_t i = 0; i < report.scenarios.size(); ++i)
+      suites.push_back(suite_of(report, i, suites.size(), when));
   return tools::junit_xml(suites);
 }
 

@@ -4,9 +4,9 @@
 #pragma once
 
 #include <ctime>
+#include <span>
 #include <string>
 
-#include "tools/engine/run/run_scenario.hpp"
 #include "tools/engine/verdict/report.hpp"
 
 namespace orrery::campaign {
@@ -14,10 +14,7 @@ namespace orrery::campaign {
 /// A time as 2026-01-31T12:00:00, in UTC.
 [[nodiscard]] std::string time_text(std::time_t time);
 
-/// Adds the runs of `orrery run`, as if they were a campaign.
-void add_to_junit(Report& report, const tools::ScenarioRuns& made);
-
 /// `when`: time_text() of when the campaign began.
-[[nodiscard]] std::string junit_of(const Report& report, const std::string& when);
+[[nodiscard]] std::string junit_of(std::span<const Report> reports, const std::string& when);
 
 }  // namespace orrery::campaign

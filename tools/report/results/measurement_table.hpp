@@ -7,10 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/engine/run/run_scenario.hpp"
 #include "tools/engine/verdict/measurements.hpp"
 #include "tools/engine/verdict/report.hpp"
-#include "tools/report/results/report_json.hpp"
+#include "tools/report/results/shown_runs.hpp"
 
 namespace orrery::tools {
 
@@ -27,8 +26,7 @@ struct MeasuredRow {
   [[nodiscard]] std::optional<std::string> setting(const std::string& path) const;
 };
 
-[[nodiscard]] MeasuredRow row_of(const PlanResult& result);
-[[nodiscard]] std::vector<MeasuredRow> rows_of(std::span<const Reported> results);
+[[nodiscard]] std::vector<MeasuredRow> rows_of(std::span<const ShownRuns> results);
 [[nodiscard]] std::vector<MeasuredRow> rows_of(const campaign::Report& report);
 [[nodiscard]] std::vector<std::string> swept_paths_of(std::span<const MeasuredRow> rows);
 /// The rows of each file that has any samples. REQUIRES: those of one file are adjacent.

@@ -13,6 +13,7 @@ reports_sources = files(
   'report_text.cpp',
   'run_summary.cpp',
   'saved_steps.cpp',
+  'shown_runs.cpp',
   'shrink_progress.cpp',
   'shrink_report.cpp',
   'standard_terms.cpp',

@@ -14,18 +14,16 @@ namespace orrery::tools {
 inline constexpr std::string_view idle_pct_warning =
     R"(pct reordered no events; in a run without faults it needs "budget": "none")";
 
-/// Writes one result: the verdict, violations, main measurements and unmet expectations first; then the summary of the
-/// run, properties, operations, and the command that draws it. Verbosity above 0 adds the digest, faults, every
-/// property, expectation and statistic, and what was not exercised. Verbosity below 0 omits a result that is as
-/// expected.
-void write_result(Console& console, const Reported& reported);
+/// Writes one result: the verdict and its reason, then violations, main measurements, doubts, missed expectations and
+/// key events. Verbosity above 0 adds the digest, the tally, and every fault, property, expectation and statistic.
+/// Verbosity below 0 omits a result that has passed.
+void write_result(Console& console, const ShownRuns& result);
 
 /// Writes the results of one file. Several begin with the table of their measurements, and a sweep point has no
 /// paragraph of its own unless there is more to say.
-void write_results(Console& console, std::span<const Reported> results);
+void write_results(Console& console, std::span<const ShownRuns> results);
 
-/// Writes the count of several results; if something is not as expected, the last line is the command that reproduces
-/// the first such result.
-void write_summary(Console& console, std::span<const Reported> results);
+/// Writes the count of several results; if any has failed, the last line is the command that reproduces the first.
+void write_summary(Console& console, std::span<const ShownRuns> results);
 
 }  // namespace orrery::tools

@@ -12,9 +12,6 @@
 
 namespace orrery::tools {
 
-/// For a result that is undecided and not strict.
-inline constexpr std::string_view not_strict_note = "note: undecided exits with status 0; with --strict, it is 4";
-
 /// `12 faults fired, 340 operations succeeded, 96 checks after a fault`.
 [[nodiscard]] std::string evidence_text(const PassEvidence& evidence);
 

@@ -110,23 +110,11 @@ void exit_if(bool was_interrupted) {
   if (was_interrupted) std::exit(interrupted);
 }
 
-/// A campaign in which a property was never evaluated, or never true, does not pass even if the test is not strict.
-void insist_on_properties(const detail::TestDefinition& test, const Stances& stances, Tally& tally) {
-  for (auto& [id, each] : tally.obligations) {
-    const std::string name(sim::subject_of(id));
-    const auto claim = tally.claims.find(name);
-    const bool is_idle = sim::topic_of(id) == sim::topics::property && test.property(name) != nullptr &&
-                         (claim->second.kind == ClaimKind::sometimes || claim->second.checks == 0);
-    if (each.level == ObligationLevel::wanted && (is_idle || sim::topic_of(id) == "specification"))
-      each.level = ObligationLevel::blocking;
-  }
-  // Those doubts replace the violation that a scenario without any check would be.
-  std::erase_if(tally.obligations,
-                [](const auto& each) { return sim::topic_of(each.first) == sim::topics::invariants; });
+void require_a_property(const Stances& stances, Tally& tally) {
   if (tally.claims.empty() && stance_on(sim::doubts::no_checks, stances) == Stance::open)
     tally.add_overall({"properties",
                        0,
-                       ObligationLevel::blocking,
+                       ObligationLevel::wanted,
                        {std::string(sim::doubts::no_checks.name), DoubtKind::no_evidence, "the test has no property",
                         "add one with always()"},
                        true});
@@ -136,14 +124,12 @@ void insist_on_properties(const detail::TestDefinition& test, const Stances& sta
 
 TestRunner::TestRunner(const detail::TestDefinition& test)
     : test_(test),
-      system_(detail::system_of(test)),
+      system_(detail::system_of(test, was_abandoned_)),
       directory_(std::filesystem::path(environment_or("ORRERY_OUT", "orrery-out")) / test.id),
       recorded_(directory_),
       scenario_(directory_ / "scenario.json") {
   detail::require_interposition();
   const std::string text = detail::scenario_of(test);
-  const bool is_strict = scenario::parse_json(text)["strict"] == true;
-  if (is_strict) system_ = detail::system_of(test, was_abandoned_);
   begin_command_outputs();
   create_output_directory(directory_);
   const std::string earlier = read_file(scenario_).value_or("");
@@ -164,6 +150,7 @@ sim::Plan TestRunner::plan_in(const std::string& file, std::optional<std::uint64
   const scenario::Scenario loaded = scenario_in(file);
   sim::Plan plan = seed ? scenario::plan_of(loaded, *seed) : loaded.plan;
   plan.seed = seed.value_or(plan.seed);
+  if (plan.expect.kind == sim::Expectation::Kind::violates) plan.expect = {};  // a test fails by any violation
   return plan;
 }
 
@@ -248,7 +235,7 @@ Report TestRunner::fuzz(const FuzzLimits& limits) const {
   if (!campaign.groups.empty()) return failure_in(campaign.groups.begin()->second);
   if (is_under_debugger()) static_cast<void>(run(limits.first_seed));  // for its breakpoints
   Tally tally = campaign::tallies_of(campaign).at(0);
-  insist_on_properties(test_, plan_in(scenario_).system_setup.stances, tally);
+  require_a_property(plan_in(scenario_).system_setup.stances, tally);
   Report report = report_of_tally(
       test_, tally, fmt::format("{}, {}", counted(campaign.seeds_run(), "seed"), counted(campaign.events(), "event")));
   if (!report.passed) report.text += end_of_run(limits.first_seed);

@@ -96,7 +96,7 @@ void list_obligations_of_run(const TestDefinition& test, const sim::World& world
     const Property* const property = test.property(claim.info.name);
     const bool is_named = std::ranges::count(plan.named_claims, claim.info.name) > 0;  // then any scenario has it
     if (property == nullptr || claim.ignored) continue;
-    if (!is_named) list_property(*property, claim, plan.is_fuzzed, list);
+    if (!is_named) list_property(*property, claim, plan.is_fuzzed(), list);
     list_lambdas(*property, calls_of(*property, world), list);
   }
   for (const spec::RecordKind& kind : test.specifications) {
@@ -141,9 +141,8 @@ void list_obligations_of_search(const TestDefinition& test, const std::vector<Pr
         calls.push_back(*each.was_called[i] ? 1 : 0);
         if (each.clauses.empty() || each.clauses[i].has_verdict) checks += calls.back();
       }
-      Obligation& own = list.count(id_of(each), checks, sim::doubts::property,
-                                   fmt::format("\"{}\" was never evaluated", each.title), "allow more timers or depth");
-      if (own.level == ObligationLevel::wanted) own.level = ObligationLevel::blocking;
+      list.count(id_of(each), checks, sim::doubts::property, fmt::format("\"{}\" was never evaluated", each.title),
+                 "allow more timers or depth");
       list_lambdas(each, calls, list);
     }
   }

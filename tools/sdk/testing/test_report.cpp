@@ -35,8 +35,6 @@ Report report_of_tally(const detail::TestDefinition& test, const Tally& tally, s
     if (!report.passed && !report.seed && each.doubt.kind == DoubtKind::unfinished) report.seed = each.seed;
   }
   std::ranges::stable_sort(report.doubts, {}, &Doubt::name);
-  if (report.passed && verdict == TestVerdict::undecided)
-    report.text += "  this passes only because the test is not strict()\n";
   for (const auto& [warning, runs] : tally.warnings)
     if (!test.specifications.empty() && runs == tally.runs) report.text += fmt::format("  {}\n", visible(warning));
   return report;
@@ -44,10 +42,9 @@ Report report_of_tally(const detail::TestDefinition& test, const Tally& tally, s
 
 Report report_of_run(const detail::TestDefinition& test, const sim::Plan& plan, const sim::RunResult& run,
                      std::string_view origin) {
-  const auto unmet = std::ranges::find(run.expectations, false, &sim::ExpectationReport::ok);
-  Tally tally{.is_strict = plan.is_strict,
-              .has_failure = run.outcome != sim::RunOutcome::pass || unmet != run.expectations.end()};
-  tally.add(counts_of(plan, run), false);
+  const campaign::SeedRecord record = campaign::record_of(plan, 0, run);
+  Tally tally;
+  tally.add(record);
   Report report = report_of_tally(test, tally, origin);
   if (run.violation) {
     const detail::Property* const property = test.property(run.violation->claim);
@@ -56,9 +53,8 @@ Report report_of_run(const detail::TestDefinition& test, const sim::Plan& plan, 
                               indented_lines(run.violation->evidence));
   } else if (run.outcome != sim::RunOutcome::pass) {
     report.text = report_of_failure(test, fmt::format("the run fails ({})", origin), sim::cause_in(run.failure)).text;
-  } else if (tally.has_failure) {
-    report.text = fmt::format("{}: {}: expected {}, found {} ({})\n", test.title, unmet->what, unmet->expected,
-                              unmet->actual, origin);
+  } else if (record.failure) {
+    report.text = fmt::format("{}: {} ({})\n", test.title, record.failure->evidence, origin);
   }
   return report;
 }

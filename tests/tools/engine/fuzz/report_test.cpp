@@ -16,6 +16,7 @@
 #include "tools/engine/fuzz/report_json.hpp"
 #include "tools/engine/signature/cause.hpp"
 #include "tools/engine/signature/failure_signature.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 #include "tools/report/results/junit.hpp"
 
 namespace orrery::campaign::report_test {
@@ -49,7 +50,7 @@ SeedRecord record_of(std::uint64_t seed, bool fails = false) {
                    {"a.unjudged", ClaimKind::always, 0, false, false}};
   record.faults = {{"crash", seed % 3, 1, true}, {"silent", 0, 0, true}};
   const Doubt never{"unchecked.property", DoubtKind::unexercised, "never"};
-  record.obligations = {{"fault:silent", 0, ObligationLevel::required, never},
+  record.obligations = {{"fault:silent", 0, ObligationLevel::wanted, never},
                         {"property:a.wanted", seed == 8 ? 1U : 0U, ObligationLevel::expected, never}};
   if (!fails) return record;
   record.outcome = sim::RunOutcome::violation;
@@ -338,7 +339,7 @@ TEST_CASE("each suite of junit.xml has the time that its seeds took") {
   report.scenarios.push_back(report.scenarios.front());
   report.wall_ns = 8'000'000'000;
   const auto times = [&] {
-    const XmlElement root = XmlReader(junit_of(report, "")).read();
+    const XmlElement root = XmlReader(junit_of({&report, 1}, "")).read();
     return root.children.at(0).at("time") + " " + root.children.at(1).at("time");
   };
   report.scenarios[0].events = 6'999'999;
@@ -359,7 +360,7 @@ TEST_CASE(
   crash.outcome = sim::RunOutcome::crash;
   crash.failure = Failure{"crash", {"signal 11 (segmentation fault)"}, 0, 0, "", "signal 11\nlast words"};
   report.add(crash);
-  const XmlElement root = XmlReader(junit_of(report, "2026-01-31T12:00:00")).read();
+  const XmlElement root = XmlReader(junit_of({&report, 1}, "2026-01-31T12:00:00")).read();
   CHECK(root.name == "testsuites");
   REQUIRE(root.children.size() == 1);
   const XmlElement& suite = root.children.front();
@@ -397,7 +398,7 @@ TEST_CASE(
   CHECK(verdicts["fault silent"] == "failure");
   CHECK(verdicts["fault crash"] == "passed");
   for (auto& [id, group] : report.groups) group.known = true;
-  CHECK_FALSE(has(junit_of(report, ""), "<error"));
+  CHECK_FALSE(has(junit_of({&report, 1}, ""), "<error"));
 }
 
 TEST_CASE("XML keeps all characters that it has, and what is no UTF-8 does not spoil the file") {

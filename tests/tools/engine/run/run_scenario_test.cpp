@@ -42,17 +42,25 @@ SeededRun run_of(std::uint64_t seed) {
   return {run};
 }
 
+ShownRuns added_up(const sim::Plan& plan, const std::vector<SeededRun>& runs, std::uint64_t wall_ns) {
+  ScenarioRuns made(plan);
+  made.report.wall_ns = wall_ns;
+  for (const SeededRun& run : runs) made.add(plan, run.result);
+  made.conclude();
+  return ShownRuns(std::move(made));
+}
+
 TEST_CASE("one run is its own result") {
   const sim::Plan plan = plan_of_one_node();
-  const PlanResult result = combined(plan, {run_of(5)}, 42);
-  CHECK(result.first_seed == 5);
-  CHECK(result.runs == 1);
+  const ShownRuns result = added_up(plan, {run_of(5)}, 42);
+  CHECK(result.first().seed == 5);
+  CHECK(result.tally.runs == 1);
   CHECK(result.digest == Digest{5, 6});
-  CHECK(result.outcome == sim::RunOutcome::pass);
-  CHECK(result.as_expected);
+  CHECK(result.outcome() == sim::RunOutcome::pass);
+  CHECK(result.tally.verdict() == TestVerdict::passed);
   std::vector<ClaimStatus> statuses;
-  for (const ListedClaim& claim : result.claims)
-    statuses.push_back(result.tally.status_of(result.tally.claims.at(claim.name)));
+  for (const std::string& name : result.claims)
+    statuses.push_back(result.tally.status_of(result.tally.claims.at(name)));
   CHECK(statuses == std::vector<ClaimStatus>{ClaimStatus::held, ClaimStatus::not_judged, ClaimStatus::ignored,
                                              ClaimStatus::held, ClaimStatus::not_reached});
 }
@@ -64,14 +72,14 @@ TEST_CASE("runs add up; of two outcomes the worse is told, with the seed that sh
   runs[1].result.as_expected = false;
   runs[1].result.violation = sim::Violation{"a.always", {0}, Duration(7), 9, "seen"};
   runs[1].result.expectations = {{"outcome", "pass", "violation", false}};
-  const PlanResult result = combined(plan, runs, 42);
-  CHECK(result.outcome == sim::RunOutcome::violation);
-  CHECK_FALSE(result.as_expected);
-  CHECK(result.telling_seed == 2);
-  CHECK(result.events == 300);
-  CHECK(result.simulated == Duration(3000));
-  REQUIRE(result.violations.size() == 1);
-  CHECK(result.violations[0].seed == 2);
+  const ShownRuns result = added_up(plan, runs, 42);
+  CHECK(result.outcome() == sim::RunOutcome::violation);
+  CHECK(result.tally.verdict() == TestVerdict::violated);
+  CHECK(result.seed_to_replay() == 2);
+  CHECK(result.sum().events == 300);
+  CHECK(result.sum().simulated_ns == 3000);
+  REQUIRE(result.violating_runs().size() == 1);
+  CHECK(result.violating_runs()[0]->result.seed == 2);
   const Tally& tally = result.tally;
   CHECK(tally.status_of(tally.claims.at("a.always")) == ClaimStatus::violated);
   CHECK(tally.claims.at("a.always").checks == 30);
@@ -79,8 +87,8 @@ TEST_CASE("runs add up; of two outcomes the worse is told, with the seed that sh
   CHECK(tally.claims.at("a.seen").reached == 1);
   CHECK(tally.faults.at("crash").fired == 3);
   CHECK(tally.faults.at("crash").skipped == 6);
-  REQUIRE(result.expectations.size() == 1);
-  CHECK(result.expectations[0].actual == "violation");
+  REQUIRE(result.expectations().size() == 1);
+  CHECK(result.expectations()[0].actual == "violation");
   CHECK(result.statistics.at("w.ops.ok") == 9);
   CHECK(result.statistics.at("w.latency.max_ns") == 300);
   CHECK(result.statistics.at("w.latency.mean_ns") == 20);
@@ -96,22 +104,22 @@ TEST_CASE("what is expected of all runs together is judged once, over all of the
     gap.unit = sim::Unit::time;
     gap.occurrences.push_back({Duration(0), static_cast<std::int64_t>(10 * run.result.seed), no_node});
   }
-  const PlanResult good = combined(plan, runs, 0);
-  CHECK(good.as_expected);
-  REQUIRE(good.expectations.size() == 3);
-  CHECK(good.expectations[1].actual == "30ns");
+  const ShownRuns good = added_up(plan, runs, 0);
+  CHECK(good.tally.verdict() == TestVerdict::passed);
+  REQUIRE(good.expectations().size() == 3);
+  CHECK(good.expectations()[1].actual == "30ns");
   CHECK(good.statistics.at("a.gap.mean_ns") == 20);
   CHECK(good.statistics.at("a.gap.count") == 3);
   plan.expect.statistics[0].test = "< 30ns";
-  CHECK_FALSE(combined(plan, runs, 0).as_expected);
+  CHECK(added_up(plan, runs, 0).tally.verdict() == TestVerdict::violated);
 }
 
 TEST_CASE("the digest of several runs depends on each and on their order") {
   const sim::Plan plan = plan_of_one_node();
-  const Digest digest = combined(plan, {run_of(1), run_of(2)}, 0).digest;
-  CHECK(digest == combined(plan, {run_of(1), run_of(2)}, 99).digest);
-  CHECK_FALSE(digest == combined(plan, {run_of(2), run_of(1)}, 0).digest);
-  CHECK_FALSE(digest == combined(plan, {run_of(1)}, 0).digest);
+  const Digest digest = added_up(plan, {run_of(1), run_of(2)}, 0).digest;
+  CHECK(digest == added_up(plan, {run_of(1), run_of(2)}, 99).digest);
+  CHECK_FALSE(digest == added_up(plan, {run_of(2), run_of(1)}, 0).digest);
+  CHECK_FALSE(digest == added_up(plan, {run_of(1)}, 0).digest);
 }
 
 TEST_CASE("a crash is worse than a violation, whatever comes first") {
@@ -120,17 +128,16 @@ TEST_CASE("a crash is worse than a violation, whatever comes first") {
   runs[0].result.outcome = sim::RunOutcome::crash;
   runs[0].result.failure = "ENSURE(x) failed";
   runs[1].result.outcome = sim::RunOutcome::violation;
-  const PlanResult result = combined(plan, runs, 0);
-  CHECK(result.outcome == sim::RunOutcome::crash);
-  CHECK(result.failures == std::vector<std::string>{"seed 1: ENSURE(x) failed"});
+  const ShownRuns result = added_up(plan, runs, 0);
+  CHECK(result.outcome() == sim::RunOutcome::crash);
+  CHECK(result.failure_texts() == std::vector<std::string>{"seed 1: ENSURE(x) failed"});
 }
 
 TEST_CASE("the report has every key, and a violation names its node") {
   const sim::Plan plan = plan_of_one_node();
   std::vector<SeededRun> runs{run_of(1)};
   runs[0].result.violation = sim::Violation{"a.always", {0}, Duration(7), 9, "seen"};
-  runs[0].violated_at = "n1";
-  const std::vector<Reported> reported{{combined(plan, runs, 1'000'000'000), "orrery run p.json --seed 1"}};
+  const std::vector reported{added_up(plan, runs, 1'000'000'000)};
   const Json report = run_report(reported);
   CHECK(report.at("schema") == "orrery.run/1");
   CHECK(report.at("summary").at("results") == 1);

@@ -21,8 +21,8 @@ Obligation unmet(const std::string& id, DoubtKind kind = DoubtKind::unexercised,
 
 Obligation met(const std::string& id) { return {id, 1, ObligationLevel::waived}; }
 
-Tally tally_of(const std::vector<std::vector<Obligation>>& runs, bool is_strict = true) {
-  Tally tally{.is_strict = is_strict};
+Tally tally_of(const std::vector<std::vector<Obligation>>& runs) {
+  Tally tally;
   for (const std::vector<Obligation>& each : runs)
     tally.add({.seed = tally.runs + 1, .obligations = each, .evidence = PassEvidence{}});
   return tally;
@@ -58,15 +58,27 @@ TEST_CASE("the evidence has to come from one run") {
 }
 
 TEST_CASE("the level of an open obligation gives the exit status") {
-  const auto status = [](ObligationLevel level, bool is_strict) {
-    return exit_status_of(tally_of({{unmet("a", DoubtKind::unexercised, level)}}, is_strict));
+  const auto status = [](ObligationLevel level) {
+    return exit_status_of(tally_of({{unmet("a", DoubtKind::unexercised, level)}}));
   };
-  using enum ObligationLevel;
-  CHECK(std::pair(status(waived, false), status(waived, true)) == std::pair(as_expected, as_expected));
-  CHECK(std::pair(status(wanted, false), status(wanted, true)) == std::pair(as_expected, undecided));
-  CHECK(std::pair(status(blocking, false), status(blocking, true)) == std::pair(undecided, undecided));
-  CHECK(std::pair(status(required, false), status(required, true)) == std::pair(finding, undecided));
-  CHECK(std::pair(status(expected, false), status(expected, true)) == std::pair(finding, finding));
+  CHECK(status(ObligationLevel::waived) == as_expected);
+  CHECK(status(ObligationLevel::wanted) == undecided);
+  CHECK(status(ObligationLevel::expected) == finding);
+}
+
+TEST_CASE("a failed run defers what it might have met, unless its bug is known") {
+  Tally tally = tally_of({{unmet("a")}});
+  tally.add({.seed = 2, .failure = campaign::Failure{}});
+  CHECK(exit_status_of(tally) == finding);
+  CHECK(tally.listed(ObligationState::deferred).size() == 1);
+  tally.known = 1;
+  CHECK(exit_status_of(tally) == undecided);
+}
+
+TEST_CASE("an obligation that is disproved fails, although a run has counted it") {
+  Tally tally = tally_of({{met("a")}});
+  tally.add_disproved("a", "too slow");
+  CHECK(exit_status_of(tally) == finding);
 }
 
 TEST_CASE("doubts with one cause are shown as that cause") {
@@ -89,12 +101,12 @@ TEST_CASE("shards that went through JSON add up to the whole") {
     Tally whole;
     std::vector<Tally> shards(1 + random() % 3, Tally{.is_partial = true});
     for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-      RunCounts run{.seed = seed, .evidence = PassEvidence{}};
+      campaign::SeedRecord run{.seed = seed, .evidence = PassEvidence{}};
       for (const std::string_view kind : enum_names<DoubtKind>) {
         const std::string id(kind);
         if (random() % 2 == 0) continue;
         run.obligations.push_back(
-            unmet(id, value_named<DoubtKind>(kind).value(), static_cast<ObligationLevel>(random() % 5)));
+            unmet(id, value_named<DoubtKind>(kind).value(), static_cast<ObligationLevel>(random() % 3)));
         run.obligations.back().doubt.reason += std::to_string(random() % 3);
         if (random() % 4 == 0) run.obligations.back() = met(id);
       }
@@ -105,7 +117,6 @@ TEST_CASE("shards that went through JSON add up to the whole") {
     for (const Tally& shard : shards) {
       Tally read;
       read_tally_json(json_of(shard), read);
-      read.is_strict = false;
       merged.join(read);
     }
     CHECK(json_of(merged) == json_of(whole));

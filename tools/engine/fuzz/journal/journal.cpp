@@ -16,6 +16,7 @@
 #include "tools/base/input/plain_text.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/engine/fuzz/migration/journals.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {

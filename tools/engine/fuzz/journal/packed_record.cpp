@@ -7,6 +7,7 @@
 #include <stdexcept>
 
 #include "tools/engine/verdict/packed_numbers.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "tools/engine/fuzz/migration/reports.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
+#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {

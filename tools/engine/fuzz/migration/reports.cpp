@@ -59,19 +59,17 @@ void derive_scenario_obligations(ScenarioTally& scenario) {
   for (const auto& [name, claim] : scenario.claims) {
     const bool is_reachability = claim.kind == ClaimKind::sometimes;
     if (is_assertion(name) && claim.ignored == 0 && (is_reachability ? claim.reached : claim.judged) == 0)
-      add_unmet(sim::topics::property, name, ObligationLevel::required,
+      add_unmet(sim::topics::property, name, ObligationLevel::wanted,
                 is_reachability ? "was reached" : "was evaluated");
     has_checks = has_checks || (!is_reachability && claim.judged > 0);
     if (first_invariant.empty() && claim.kind <= ClaimKind::step && claim.ignored < scenario.runs)
       first_invariant = name;
   }
-  if (scenario.is_strict) return;  // its seeds have raised doubts about the rest
   if (!has_checks && !first_invariant.empty())
-    add_unmet(sim::topics::invariants, first_invariant, ObligationLevel::required,
-              "or any other invariant was evaluated");
+    add_unmet("invariants", first_invariant, ObligationLevel::wanted, "or any other invariant was evaluated");
   for (const auto& [id, fault] : scenario.faults)
     if (fault.owed && fault.fired + fault.skipped == 0)
-      add_unmet(sim::topics::fault, id, ObligationLevel::required, "fired");
+      add_unmet(sim::topics::fault, id, ObligationLevel::wanted, "fired");
 }
 
 }  // namespace
@@ -83,7 +81,7 @@ void add_missing_report_keys(Json& json) {
   for (const char* key :
        {"faults_fired", "operations_succeeded", "checks_after_fault", "passing_runs", "runs_with_evidence"})
     evidence[key] = 0;
-  for (Json& result : json.at("results")) add_missing_keys(result, {{"strict", false}, {"evidence", evidence}});
+  for (Json& result : json.at("results")) add_missing_keys(result, {{"evidence", evidence}});
   for (Json& group : json.at("groups")) {
     const Json signature{
         {"id", group.at("id")}, {"trail", group.at("failure").at("trail")}, {"seeds", group.at("seeds")}};

@@ -43,12 +43,13 @@ void Timeline::take(const trace::TraceRecord& record) {
 bool Timeline::go_on(std::uint32_t events) {
   for (; events > 0 && !ending_; --events) {
     try {
-      if (front_->driver.advance(front_->world, plan_->duration))
-        add_stop();
-      else
-        finish();
-    } catch (const EnsureFailure& failure) {
-      fall(failure.what());
+      if (!front_->driver.advance(front_->world, plan_->duration))
+        ending_ = sim::finish_run(*plan_, seed_, &front_->world, front_->driver.ending(front_->world));
+      add_stop();
+    } catch (const EnsureFailure& failure) {  // in the middle of an event, so the run ends just before that
+      (void)at(static_cast<std::uint32_t>(stops_.size()) - 1);
+      front_ = *cursor_;
+      ending_ = sim::finish_run(*plan_, seed_, &front_->world, {.crash = failure.what()});
     }
   }
   return !ending_;
@@ -77,33 +78,6 @@ void Timeline::watch_questions() {
     if (states[i].came_true && !stops.came_true) stops.came_true = front_->stop;
     if (states[i].judged && !stops.judged) stops.judged = front_->stop;
   }
-}
-
-/// Ends the run as sim::run() does, by checking the properties that are still undecided.
-void Timeline::finish() {
-  sim::World& world = front_->world;
-  Ending ending;
-  try {
-    if (front_->driver.stuck().empty()) {
-      if (!world.stopped()) world.settle_claims();
-      world.settle_history();
-    } else {
-      ending = {sim::RunOutcome::stuck, front_->driver.stuck()};
-    }
-    if (world.violation() != nullptr) ending.outcome = sim::RunOutcome::violation;
-  } catch (const EnsureFailure& failure) {
-    ending = {sim::RunOutcome::crash, failure.what()};
-  }
-  add_stop();
-  ending_ = std::move(ending);
-}
-
-/// The code under test failed in the middle of an event. The run ends just before that event.
-void Timeline::fall(const std::string& failure) {
-  ending_ = Ending{sim::RunOutcome::crash, failure};
-  const auto last = static_cast<std::uint32_t>(stops_.size()) - 1;
-  (void)at(last);
-  front_ = *cursor_;
 }
 
 std::uint32_t Timeline::stop_at_event(std::uint64_t event) const {

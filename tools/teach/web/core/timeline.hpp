@@ -41,12 +41,6 @@ struct QuestionStops {
   std::optional<std::uint32_t> judged;
 };
 
-/// How the run ended.
-struct Ending {
-  sim::RunOutcome outcome = sim::RunOutcome::pass;
-  std::string failure;  ///< crash, stuck: what happened
-};
-
 class Timeline {
  public:
   /// Boots the nodes. Throws OptionError when the system's options contradict each other, and EnsureFailure when the
@@ -57,7 +51,7 @@ class Timeline {
 
   /// Simulates up to `events` further events. Returns false if the run is over.
   bool go_on(std::uint32_t events);
-  [[nodiscard]] const std::optional<Ending>& ending() const { return ending_; }
+  [[nodiscard]] const std::optional<sim::RunResult>& ending() const { return ending_; }
 
   [[nodiscard]] const std::vector<Stop>& stops() const { return stops_; }
   /// The last stop at or before an event, or a time.
@@ -83,8 +77,6 @@ class Timeline {
     std::uint32_t stop = 0;
   };
   void take(const trace::TraceRecord& record);
-  void finish();
-  void fall(const std::string& failure);
   void add_stop();
   void watch_questions();
 
@@ -99,7 +91,7 @@ class Timeline {
   std::optional<Frame> cursor_;  // the most recently requested point
   std::vector<Stop> stops_;
   std::vector<QuestionStops> question_stops_;
-  std::optional<Ending> ending_;
+  std::optional<sim::RunResult> ending_;
 };
 
 }  // namespace orrery::web
