@@ -1,5 +1,5 @@
-// Reads a history of one workload with the parsers of all formats. Anomalies that Jepsen's checkers tolerate by default
-// are allowed, so that the verdicts agree.
+// Reads a history of one workload with the parsers of all formats. As in Jepsen, stale reads of a set and repeated
+// deliveries are allowed by default. Unlike there, the value of a failed write is not.
 #include <algorithm>
 #include <array>
 
@@ -21,7 +21,7 @@ namespace {
 using history::ValueId;
 using history::ValueKind;
 
-constexpr const char* tolerated_by_jepsen = "set.stale set.aborted queue.duplicated queue.aborted";
+constexpr const char* tolerated_by_jepsen = "set.stale queue.duplicated";
 
 struct TellingOperation {
   std::string_view name;

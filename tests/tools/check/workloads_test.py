@@ -110,6 +110,7 @@ CASES = {
         ("a add 1 > ok; b read > ok []; b read > ok [1]", "stale"),
         ("b read > ok [1]; a add 1 > ok", "unexpected"),
         ("a add 1 > fail; b read > ok [1]", "aborted"),
+        ("a add 1 > fail; b read > ok [1]; a add 1 > ok; b read > ok [1]", "aborted"),
         ("a add 1 > ok; b read > ok [1,1]", "duplicated"),
         ("b read > ok []; a add 1 > ok", "unknown"),
     ],
@@ -232,6 +233,13 @@ class Workloads(unittest.TestCase):
         self.check(stale, "--workload", "set-full", "--allow", "none", status=1)
         self.check(edn(("enqueue", "1", "1"), ("drain", "nil", "[1 1]")), status=0)
         self.check(edn(("enqueue", "1", "1"), ("drain", "nil", "[]")), status=1)
+
+    def test_unlike_in_jepsen_a_failed_write_must_not_be_seen(self) -> None:
+        for workload, write, read in (("set", "add", "read"), ("queue", "enqueue", "drain")):
+            failed = "".join(f"{{:process 7 :type :{kind} :f :{write} :value 2}}\n" for kind in ("invoke", "fail"))
+            text = failed + edn((write, "1", "1"), (read, "nil", "[1 2]"))
+            self.assertIn(f"{workload}.aborted", self.check(text, "--workload", workload, status=1))
+            self.check(text, "--workload", workload, "--allow", f"{workload}.aborted", status=0)
 
     def test_jepsen_independent_keys_and_ids(self) -> None:
         text = edn(("add", "[:x 2]", "[:x 2]"), ("read", "[:y nil]", "[:y 2]"))

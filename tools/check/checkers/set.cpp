@@ -58,7 +58,7 @@ void find_surplus(const Ops& ops, const Fates& fates, Findings& findings) {
       };
       if (fate == fates.end() || fate->second.addition->invoked.order > read->ended.order)
         report("unexpected", ", which no client had added");
-      else if (fate->second.was_rejected)
+      else if (!fate->second.may_be_seen_by(*read))
         report("aborted", fmt::format(", although {} failed", mention(*fate->second.addition)));
       if (!seen.insert(element).second) report("duplicated", " twice");
     }
@@ -72,7 +72,7 @@ std::map<Json, ElementFate> element_fates(const Ops& ops) {
   for (const Op* op : ops) {
     if (op->name != "add") continue;
     ElementFate& fate = fates.try_emplace(op->value, ElementFate{op}).first->second;
-    if (op->outcome != Outcome::fail) fate.was_rejected = false;
+    if (op->outcome != Outcome::fail && op->invoked.order < fate.attempted.order) fate.attempted = op->invoked;
     if (op->is_ok() && op->ended.order < fate.known.order) fate.known = op->ended;
   }
   for (const Op* op : ops)

@@ -10,7 +10,7 @@ namespace orrery::checkers {
 /// "Last" refers to the order in which the reads were invoked.
 struct ElementFate {
   const Op* addition = nullptr;  ///< the first attempt
-  bool was_rejected = true;      ///< every attempt failed
+  Point attempted{};             ///< when the first attempt that did not fail began
   Point known{};                 ///< when its addition, or a read that contains it, first completed
   const Op* last_present = nullptr;
   const Op* last_absent = nullptr;
@@ -20,6 +20,8 @@ struct ElementFate {
   [[nodiscard]] bool was_missed_by(const Op* read) const {
     return read != nullptr && known.order < read->invoked.order;
   }
+  /// Whether an addition that did not fail began in time for `read` to contain the element.
+  [[nodiscard]] bool may_be_seen_by(const Op& read) const { return attempted.order < read.ended.order; }
   /// Whether the last read contains it.
   [[nodiscard]] bool is_stable() const {
     return last_present != nullptr &&

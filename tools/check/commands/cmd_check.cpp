@@ -535,7 +535,7 @@ Action add_check(Program& program) {
                  "(set-full) or unique-ids (default: inferred from operations that no model has)");
   command.option("--allow ANOMALIES", options->workload.allow,
                  "the anomalies that a workload may have, such as bank.negative,set.stale, or none (default: what the "
-                 "file says, or what Jepsen allows)");
+                 "file says, or set.stale,queue.duplicated)");
   command.option("--total AMOUNT", options->workload.total,
                  "the sum of a bank's balances (default: as in the first read)");
   using Keys = isolation::Assumptions::Keys;
