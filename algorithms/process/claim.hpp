@@ -240,6 +240,10 @@ class Judge : public Recycled {
   /// REQUIRES: concerns(step).
   virtual void judge(const Step& step, Verdicts& verdicts) = 0;
   [[nodiscard]] virtual std::unique_ptr<Judge> clone() const = 0;
+  /// A check that is too slow for every event may be deferred. If one still is when the run ends, run_deferred_checks()
+  /// is called.
+  [[nodiscard]] virtual bool has_deferred_checks() const { return false; }
+  virtual void run_deferred_checks(Verdicts&) {}
   /// What keeps an eventually claim, by its place in claims(), from being true now: asked when its time is over. Empty:
   /// nothing beyond what the claim says.
   [[nodiscard]] virtual std::string why_not(std::size_t, const WorldView&, Duration) const { return {}; }

@@ -55,6 +55,15 @@ void Checkers::check(const PartContext& context, const orrery::Step& step) {
     report_violation(context, *worst);
 }
 
+void Checkers::run_deferred_checks(const PartContext& context) {
+  for (Cow<Checker>& shared : checkers_) {
+    if (!shared->judge->has_deferred_checks()) continue;
+    Checker& own = shared.write();
+    own.judge->run_deferred_checks(own.verdicts);
+    if (own.verdicts.broken()) return report_violation(context, own);
+  }
+}
+
 void Checkers::report_violation(const PartContext& context, const Checker& checker) {
   const Verdicts::Broken& broken = *checker.verdicts.broken();
   context.listener.on_violation({std::string(checker.violated().name), broken.node, context.now, context.event_number,

@@ -37,6 +37,8 @@ class Checkers {
   /// Shows the step to the checkers. Of the invariants that it violates, reports the one that takes precedence.
   /// Throws HandlerFailure if a checker fails an ENSURE.
   void check(const PartContext& context, const orrery::Step& step);
+  /// At the end of a run: see Judge::has_deferred_checks().
+  void run_deferred_checks(const PartContext& context);
 
   // --- Liveness
   [[nodiscard]] const QuietTime& quiet() const { return quiet_; }

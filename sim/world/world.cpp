@@ -386,9 +386,11 @@ void World::set_quiet_since(Duration since, bool beside) {
 
 void World::settle_history() {
   if (violation_ == nullptr) history_checker_.settle(context());
+  if (violation_ == nullptr) checkers_.run_deferred_checks(context());
 }
 
 void World::settle_claims() {
+  if (violation_ == nullptr) checkers_.run_deferred_checks(context());
   checkers_.check_deadlines(context(), *this);
   if (*director_) director_.write()->settle(*this);
 }

@@ -222,7 +222,7 @@ class World final : public WorldView, private PartListener {
   [[nodiscard]] std::optional<Duration> unmet_deadline() const { return checkers_.unmet_deadline(); }
   /// Checks the history to its end, as when the run is over: open operations stay open. May set a violation.
   void settle_history();
-  /// Checks the liveness properties as at the end of a run. May set a violation.
+  /// Checks deferred invariants and liveness properties as at the end of a run. May set a violation.
   void settle_claims();
 
   // --- Random choices

@@ -1,5 +1,6 @@
 // Checks isolation levels. An anomaly among a subset of the transactions is also an anomaly of the whole history, so
-// the most recent transactions can be checked alone, as a history that starts in the middle.
+// the most recent transactions can be checked alone, as a history that starts in the middle. The whole history is
+// checked whenever it has grown by an eighth, and at the end.
 #include "algorithms/transactions/invariants/claims.hpp"
 
 #include <algorithm>
@@ -7,6 +8,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -70,6 +72,10 @@ class TransactionsJudge final : public Judge {
     for (const Effect& effect : step.effects)
       if (const auto* end = std::get_if<Finish>(&effect)) take_end(*end, step, verdicts);
   }
+  [[nodiscard]] bool has_deferred_checks() const override { return partly_checked_ != no_node; }
+  void run_deferred_checks(Verdicts& verdicts) override {
+    judge_from(0, std::exchange(partly_checked_, no_node), verdicts);
+  }
 
  private:
   struct Seen {
@@ -92,7 +98,9 @@ class TransactionsJudge final : public Judge {
     const bool all = seen_.size() > all_judged_at_ + all_judged_at_ / 8;
     if (all) all_judged_at_ = seen_.size();
     const auto place = static_cast<std::size_t>(own - seen_.begin());
-    judge_from(all ? 0 : std::min(place, seen_.size() - std::min(seen_.size(), latest_judged)), step.node, verdicts);
+    const std::size_t first = all ? 0 : std::min(place, seen_.size() - std::min(seen_.size(), latest_judged));
+    partly_checked_ = first > 0 ? step.node : no_node;
+    judge_from(first, step.node, verdicts);
   }
 
   void judge_from(std::size_t first, NodeId node, Verdicts& verdicts) const {
@@ -152,6 +160,7 @@ class TransactionsJudge final : public Judge {
 
   std::vector<Seen> seen_;  // in the order of their calls
   std::uint64_t all_judged_at_ = 0;
+  NodeId partly_checked_ = no_node;  // the client of the last result, unless all of the history was checked with it
 };
 
 }  // namespace
