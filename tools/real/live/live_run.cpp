@@ -364,14 +364,17 @@ std::string why_not_live(const sim::Plan& plan) {
       return fmt::format(
           R"(its fault "{}" is a {}, which can only be injected in the simulator; disable it with --set faults.{}=null)",
           action.id, scenario::verb_key(action.verb), action.id);
+  for (const sim::Action& action : plan.faults)
+    if (action.lose == Lose::nothing || action.lose == Lose::torn)
+      return fmt::format(
+          R"(its fault "{0}" has "lose": "{1}", but SIGKILL loses whole records that the node has not yet written; use --set faults.{0}.lose=unsynced)",
+          action.id, name_of(action.lose));
   return {};
 }
 
 sim::Plan live_plan(sim::Plan plan) {
   plan.limit_runs(1);
   plan.questions.clear();
-  for (sim::Action& action : plan.faults)
-    if (action.lose != Lose::all) action.lose = Lose::unsynced;
   return plan;
 }
 

@@ -17,8 +17,7 @@ namespace orrery::live {
 /// Why the plan cannot run on real nodes, or an empty string if it can.
 [[nodiscard]] std::string why_not_live(const sim::Plan& plan);
 
-/// The plan adapted for real nodes: a single run without exercise questions, in which a crash that keeps the disk is
-/// `kill -9`.
+/// The plan adapted for real nodes: a single run without exercise questions.
 [[nodiscard]] sim::Plan live_plan(sim::Plan plan);
 
 struct LiveRun {

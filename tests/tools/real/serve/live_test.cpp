@@ -101,6 +101,8 @@ TEST_CASE("features unavailable outside the simulator are rejected before anythi
   CHECK(refusal(R"({"steps": [{"run": "1s"}]})").find("it has \"steps\"") != std::string::npos);
   CHECK(refusal(R"({"faults": [{"id": "lie", "disk_lie": "n1", "for": "1s"}]})").find("--set faults.lie=null") !=
         std::string::npos);
+  CHECK(refusal(R"({"faults": [{"id": "power", "at": "1s", "crash": "n1", "lose": "torn"}]})")
+            .contains("--set faults.power.lose=unsynced"));
   const Folder taken;
   taken.write("n1/mine", "text");
   CHECK(orrery({"live", "-", "--data", taken.str()}, live_scenario("{}").dump()).status == 2);
