@@ -46,6 +46,7 @@ class FaultObligations {
 
   void list_fault(const Action& action, const FaultReport& fault, const Faults::ActionState& state) {
     std::string id = obligation_id(topics::fault, fault.id);
+    if (list_.is_open(id)) return;  // the system has reported why it had no effect
     const bool lacked_target = !state.had_target && (fault.skipped > 0 || state.waiting);
     const std::string_view why = !state.in_run                                       ? R"(: its "chance" left it out)"
                                  : lacked_target                                     ? ": it never had a target"

@@ -47,6 +47,7 @@ HANG = "time.sleep(99)"
 
 def system(request, first, later=None, timeout=1, pause=0.3, drivers="d"):
     return {"nodes": {"n1": "exec python3 -S server.py"}, "drivers": {drivers: "exec python3 -S driver.py"},
+            "drivers_must_end": False,
             "files": {"server.py": SERVER.format(first=first, later=later or first),
                       "driver.py": DRIVER.format(request=request, timeout=timeout, pause=pause)}}
 

@@ -66,6 +66,7 @@ class Answers(PythonPrograms):
         system = {
             "nodes": {"web": f"exec {PYTHON} -S server.py {server}"},
             "files": {"server.py": SERVER, "client.py": CLIENT},
+            "drivers_must_end": False,
         }
         system.setdefault(group, {})["user"] = f"exec {PYTHON} -S client.py {client}"
         return system
@@ -224,16 +225,21 @@ class RolePatterns(ScenarioRuns):
         self.violates("programs.one_leader", leading(7))
 
     def test_a_leader_pattern_that_never_matches(self) -> None:
-        for pattern in ("leads", "laeds"):
-            result = self.passes({"nodes": {"n1": "echo n1 leads; sleep 100"}, "leader": pattern})
-            self.assertEqual("no line matched" in " ".join(result.get("warnings", [])), pattern == "laeds")
+        system = {"nodes": {"n1": "echo n1 leads; sleep 100"}}
+        self.passes({**system, "leader": "leads"})
+        self.assertIn("no line matched", str(self.result({**system, "leader": "laeds"}, 4)["doubts"]))
+
+    def test_leaders_without_a_term_are_undecided(self) -> None:
+        system = {"nodes": {"n1, n2": "echo I lead; sleep 100"}, "leader": "I lead"}
+        self.assertIn("captured no term", str(self.result(system, 4)["doubts"]))
+        self.passes(system, check=["programs", "!programs.one_leader"])
 
     def test_patterns_that_hide_the_leader_or_its_term(self) -> None:
-        for patterns, warning in (({"leader": "leader", "candidate": "candidate"}, "no node became the leader"),
-                                  ({"leader": r"leader (?<term>\S+)"}, "not a number")):
+        for patterns, reason in (({"leader": "leader", "candidate": "candidate"}, "no node became the leader"),
+                                 ({"leader": r"leader (?<term>\S+)"}, "not a number")):
             with self.subTest(patterns):
-                result = self.passes({"nodes": {"n1": "echo candidate is leader 1, now; sleep 100"}, **patterns})
-                self.assertIn(warning, " ".join(result.get("warnings", [])))
+                result = self.result({"nodes": {"n1": "echo candidate is leader 1, now; sleep 100"}, **patterns}, 4)
+                self.assertIn(reason, str(result["doubts"]))
 
 
 class BadInput(ScenarioRuns):

@@ -52,10 +52,12 @@ class Jobs(ScenarioRuns):
             "drivers": {"d": "while sleep 1; do echo tick; done"},
             "final": {"f": "sleep 5; echo end"},
         }
-        result = self.passes(system, faults=[{"at": "2s", "pause": "n1"}])
+        self.assertIn("driver d did not end", str(self.result(system, 4)["doubts"]))
+        self.passes(system, check=["programs", "!unchecked.driver"])
+        self.passes({**system, "drivers_must_end": False}, faults=[{"at": "2s", "pause": "n1"}],
+                    check=["programs", "!unchecked.fault", "!evidence.faults", "!evidence.load", "!evidence.checks"])
         self.assertAlmostEqual(self.times("f | end")[0], 16, delta=0.1)  # the setup took a second
         self.assertLess(max(self.times("tick")), 11.1)
-        self.assertTrue(any("driver d did not end" in each for each in result["warnings"]))
 
     def test_a_slow_setup_does_not_use_up_the_time_for_faults(self) -> None:
         system = {"nodes": IDLE, "setup": {"s": "sleep 7"}, "final": {"f": "echo begin"}}

@@ -52,16 +52,16 @@ class Exec(ImageRuns):
         self.passes(IDLE, faults=[{"exec": "n1", "command": "echo runs"}])
         self.assertEqual(self.printed(), ["runs"])
 
-    def test_a_failure_is_a_warning_and_a_fact(self) -> None:
+    def test_a_failure_is_a_doubt_and_a_fact(self) -> None:
         faults = [{"id": "admin", "at": "1s", "exec": "n1", "command": "exit 3"}]
-        self.assertIn("fault admin exited with status 3 on n1", str(self.passes(IDLE, faults=faults)["warnings"]))
+        self.assertIn("fault admin exited with status 3 on n1", str(self.result(IDLE, 4, faults=faults)["doubts"]))
         self.violates("ok", IDLE, faults=faults, check=[{"id": "ok", "never": "fact Executed[status!=0]"}])
 
-    def test_a_command_on_a_node_that_is_down_is_a_warning(self) -> None:
+    def test_a_command_on_a_node_that_is_down_is_a_doubt(self) -> None:
         for restart in RESTARTS:
             with self.subTest(restart):
                 faults = [{"at": "1s", "for": "2s", **restart}, {"at": "2s", "exec": "n1", "command": "echo runs"}]
-                self.assertIn("did not finish", str(self.passes(IDLE, faults=faults)["warnings"]))
+                self.assertIn("did not finish", str(self.result(IDLE, 4, faults=faults)["doubts"]))
                 self.assertEqual(self.printed(), [])
 
 

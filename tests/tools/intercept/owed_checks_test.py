@@ -119,7 +119,7 @@ class OwedChecks(ImageRuns):
         self.fuzz("1..2", status=0)
         self.write(self.with_template("true"), duration="3s", budget="none",
                    faults=[{"at": "2s", "crash": "n1", "for": "100ms"}])
-        self.assertIn("finally_audit did not run", self.call("run", "s.json", status=0))
+        self.assertIn("finally_audit did not run", self.call("run", "s.json", status=4))
         self.assertIn('finally_audit" was never reached', self.fuzz("1..2", status=1)[0])
 
     def test_a_campaign_that_checked_nothing_fails(self) -> None:

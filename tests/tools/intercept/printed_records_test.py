@@ -107,8 +107,8 @@ class PrintedRecords(ScenarioRuns):
             with self.subTest(text):
                 self.passes(printing(text + "\n"))
 
-    def test_a_record_that_the_run_cuts_off_is_a_warning(self) -> None:
-        self.assertIn("was printing an assertion", str(self.passes(printing(RECORD[:30]))["warnings"]))
+    def test_a_record_that_the_run_cuts_off_is_a_doubt(self) -> None:
+        self.assertIn("was printing an assertion", str(self.result(printing(RECORD[:30]), 4)["doubts"]))
 
     def test_runtimes_do_not_keep_a_record_in_their_buffer_and_see_no_terminal(self) -> None:
         for program, arguments in RUNTIMES.items():

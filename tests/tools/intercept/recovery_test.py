@@ -30,6 +30,7 @@ def scenario(feed, damage):
         "nodes": {"s1, s2": f"{APP} server {damage} {200 if feed in ('history', 'lock') else 500}"},
         "environment": {"VICTIM": "c1", "RELAPSE": "3" if is_probe else "50"},
         "recovery_timeout": "20s",
+        "drivers_must_end": False,
     }
     whole = {
         "orrery": 1, "name": feed, "strict": True, "duration": "40s", "recovery": "29s", "system": system,

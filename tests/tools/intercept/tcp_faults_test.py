@@ -51,7 +51,7 @@ class TcpFaults(ScenarioRuns):
         return f"exec /usr/bin/python3 -Su {{cwd}}/{name}.py"
 
     def system(self, **drivers: str) -> dict:
-        return {"nodes": {"s": self.python("s", SERVER)},
+        return {"nodes": {"s": self.python("s", SERVER)}, "drivers_must_end": False,
                 "drivers": {name: self.python(name, CLIENT + code) for name, code in drivers.items()}}
 
     def seen(self, system: dict, *faults: dict, **rest: object) -> list[list[str]]:

@@ -30,6 +30,7 @@ class RunNotes {
   void add_line(NodeId node, std::string_view line) { output_[node].add(line); }
   /// A node is the leader according to its output.
   void add_leader() { has_leader_ = true; }
+  [[nodiscard]] bool has_leader() const { return has_leader_; }
   /// A program has printed a field of its state.
   void add_field(const std::string& name) { fields_.insert(name); }
   [[nodiscard]] const std::set<std::string>& printed_fields() const { return fields_; }

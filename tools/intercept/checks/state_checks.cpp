@@ -76,6 +76,17 @@ void review_fields(sim::Plan plan, RunNotes& notes) {
   }
 }
 
+void require_evaluation(const sim::World& world, std::string_view property, std::string_view why_not,
+                        std::string_view remedy, sim::ObligationWriter list) {
+  const sim::Plan& plan = sim::driver_of(world).plan();
+  if (plan.is_minimized) return;
+  const bool is_counted_later = std::ranges::count(plan.named_claims, property) > 0;
+  for (const sim::ClaimReport& claim : world.claims())
+    if (claim.info.name == property && !claim.ignored)
+      list.count(sim::obligation_id(sim::topics::property, property), is_counted_later ? 0 : claim.checks,
+                 sim::doubts::property, fmt::format("{} was never evaluated, because {}", property, why_not), remedy);
+}
+
 void waive_inapplicable_faults(const sim::World& world, RunNotes& notes) {
   const std::vector<sim::Action>& faults = sim::driver_of(world).plan().faults;
   for (std::size_t i = 0; i < faults.size(); ++i) {

@@ -58,13 +58,19 @@ inline constexpr DoubtSpec pattern{"unchecked.pattern", DoubtKind::unexercised,
 inline constexpr DoubtSpec field{"unchecked.field", DoubtKind::unexercised,
                                  "a condition reads a field that no program printed"};
 inline constexpr DoubtSpec record{"unchecked.record", DoubtKind::unfinished,
-                                  "a line begins like a state record, but is not valid JSON",
-                                  "print each record with a JSON encoder, in one write"};
+                                  "a state record, an assertion or a JUnit report is malformed or cut off",
+                                  "print each one with an encoder for its format, in one write"};
 inline constexpr DoubtSpec probe{"unchecked.probe", DoubtKind::unfinished,
                                  "a probe or suite succeeded without a good reply or a passed test, or not repeatedly",
                                  "correct its command"};
 inline constexpr DoubtSpec image{"unchecked.image", DoubtKind::unexercised, "a node ran without its container image",
                                  "import the project again with the image"};
+inline constexpr DoubtSpec driver{"unchecked.driver", DoubtKind::unfinished,
+                                  "a driver or a test command did not reach its end",
+                                  R"(set a longer "duration", or "drivers_must_end": false if the driver is endless)"};
+/// Test commands are killed by design, so one run in which a command ends makes up for the others.
+inline constexpr DoubtSpec test_command{
+    driver.name, DoubtKind::unexercised, {}, R"(run more seeds, or set a longer "duration")"};
 
 inline constexpr std::array all{crash_report,
                                 exception,
@@ -86,6 +92,7 @@ inline constexpr std::array all{crash_report,
                                 field,
                                 record,
                                 probe,
-                                image};
+                                image,
+                                driver};
 
 }  // namespace orrery::programs::doubts

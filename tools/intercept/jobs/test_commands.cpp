@@ -134,8 +134,7 @@ bool TestCommands::wind_down(Orders& orders) {
   if (*waits_at_end_) return running_.empty();
   for (const auto& [ticket, command] : std::exchange(running_, {})) {
     orders.add(command->node, {Order::Kind::kill_command, ticket});
-    if (!ever_ended_.contains(command->name))
-      warnings_.push_back(command->name + " was killed before it had ended once");
+    outcomes_.try_emplace(command->name, command->name + " was killed before it had ended once");
     any_killed_ = true;
   }
   return true;
@@ -147,7 +146,7 @@ bool TestCommands::run_last(const WorldView& world, Orders& orders) {
     std::ranges::reverse(*last_);
     if (last_->empty())
       for (const TestCommand* check : of_kinds({Kind::finally}))
-        warnings_.push_back(check->name + " did not run, because another test command was killed");
+        outcomes_.try_emplace(check->name, check->name + " did not run, because another test command was killed");
   }
   if (running_.empty() && !last_->empty() && world.up(last_->back()->node)) {
     start(*last_->back(), orders);

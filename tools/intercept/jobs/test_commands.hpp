@@ -7,7 +7,6 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -52,7 +51,7 @@ class TestCommands {
   /// When drive() starts the next command.
   [[nodiscard]] Duration next_time() const { return next_; }
   void command_ended(Ticket ticket) {
-    if (const auto command = running_.extract(ticket)) ever_ended_.insert(command.mapped()->name);
+    if (const auto command = running_.extract(ticket)) outcomes_[command.mapped()->name].clear();
   }
   /// The node's processes are gone.
   void lose_commands_of(NodeId node);
@@ -60,8 +59,8 @@ class TestCommands {
   [[nodiscard]] std::vector<std::string> running() const;
   /// The names of the node's `finally_` commands in this run's template.
   [[nodiscard]] std::vector<std::string> final_checks_of(NodeId node) const;
-  /// About commands that never ran, or never ended.
-  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
+  /// The commands that were due, by name. Each has the reason why it never ended, or an empty string if it did.
+  [[nodiscard]] const std::map<std::string, std::string>& outcomes() const { return outcomes_; }
 
  private:
   struct TestCommand {
@@ -91,8 +90,7 @@ class TestCommands {
   bool any_killed_ = false;
   std::optional<bool> waits_at_end_;
   std::optional<Commands> last_;  // those that have yet to start, last one first
-  std::vector<std::string> warnings_;
-  std::set<std::string> ever_ended_;
+  std::map<std::string, std::string> outcomes_;
   Duration next_{};
 };
 

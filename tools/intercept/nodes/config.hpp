@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -109,6 +110,7 @@ struct Config {
   /// For each node with an image, from the time when its machine is created.
   std::map<NodeId, std::shared_ptr<const Container>> containers{};
   tools::ScenarioVariables variables{};  ///< expanded only as a text reaches a program, so that no message has a value
+  std::set<NodeId> endless{};            ///< the nodes for which the scenario itself sets `drivers_must_end` to false
   Stances stances{};
   Ratio loss{};                        ///< of the network without faults
   std::vector<MachineFault> faults{};  ///< those that the scenario may inject

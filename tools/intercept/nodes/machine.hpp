@@ -85,7 +85,12 @@ class Machine final : public NodeMachine {
   [[nodiscard]] std::vector<MachineFault> take_restart_changes() { return std::exchange(restart_changes_, {}); }
   /// The exec faults since the last call, but for those from before the command's last start.
   [[nodiscard]] std::vector<MachineFault> take_execs() { return std::exchange(execs_, {}); }
-  void finish_exec(const std::string& id) { unfinished_execs_.erase(unfinished_execs_.find(id)); }
+  void finish_exec(const std::string& id, int status) {
+    unfinished_execs_.erase(unfinished_execs_.find(id));
+    finished_execs_.emplace(id, status);
+  }
+  /// The IDs of exec faults, each with an exit status that its command has had.
+  [[nodiscard]] const std::set<std::pair<std::string, int>>& finished_execs() const { return finished_execs_; }
   /// The IDs of the exec faults whose commands have not exited, or never started.
   [[nodiscard]] const std::multiset<std::string>& unfinished_execs() const { return unfinished_execs_; }
 
@@ -103,6 +108,7 @@ class Machine final : public NodeMachine {
   std::vector<MachineFault> restart_changes_;
   std::vector<MachineFault> execs_;
   std::multiset<std::string> unfinished_execs_;
+  std::set<std::pair<std::string, int>> finished_execs_;
   std::optional<Sandbox> sandbox_;
   std::unique_ptr<Program> program_;         // destroyed before `sandbox_` and `disk_`
   std::optional<Network::Orphans> orphans_;  // from the end of a program until the next start

@@ -1,7 +1,6 @@
 // The part of Node that carries out the coordinator's orders and exec faults, and reports how they ended.
+#include <string>
 #include <utility>
-
-#include <fmt/format.h>
 
 #include "sim/language/words.hpp"
 #include "tools/intercept/nodes/node.hpp"
@@ -50,11 +49,8 @@ void Node::start_execs(NodeId self) {
 }
 
 void Node::report_exec(Context& context, const std::string& fault, int status, const OutputTail& output) {
-  machine_.finish_exec(fault);
+  machine_.finish_exec(fault, status);
   context.observe(Executed{fault, status, output.joined()});
-  if (status != 0)
-    output_.warn(fmt::format("the command of the fault {} exited with status {} on {}; its output is in the log", fault,
-                             status, config_.names[context.self().value]));
 }
 
 void Node::report_ended_commands(Context& context) {

@@ -99,8 +99,9 @@ std::optional<TestReport> NodeOutput::take_test_report(NodeId node, const std::s
   resize_file(path, 0, failed);
   std::optional<TestReport> report = read_junit(config_.variables.masked(xml));
   if (!report)
-    notes_.warn(fmt::format("{} wrote no valid JUnit XML to {{junit}}, so only its exit status counts",
-                            config_.names[node.value]));
+    notes_.raise(doubts::record, node,
+                 fmt::format("{} wrote no valid JUnit XML to {{junit}}, so only its exit status counts",
+                             config_.names[node.value]));
   return report;
 }
 
@@ -191,7 +192,8 @@ void NodeOutput::add_line(Context& context, const WrittenLine& written, const Pr
     if (!match) continue;
     notes_.add_match(match->fact.what);
     if (match->has_bad_term)
-      notes_.warn(fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
+      notes_.raise(doubts::pattern, context.self(),
+                   fmt::format(R"(the pattern "{}" captured a term that is not a number)", match->fact.what));
     match->fact.line = excerpt_of(line, 1000);
     const tools::SecretMask& secrets = config_.variables.secrets();
     for (std::string* const text : {&match->fact.index, &match->fact.value}) *text = secrets.masked_distinctly(*text);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -110,6 +111,7 @@ Config config_of(const SystemSetup& setup) {
     std::ranges::copy(setup.added_called(group), std::back_inserter(programs));
   for (const NodeId server : programs) {
     Options& own = config.own[server] = read_options<Options>(specs, setup.options_of(server));
+    if (!own.drivers_must_end && setup.options_of(server).contains("drivers_must_end")) config.endless.insert(server);
     own.files.insert(config.options.files.begin(), config.options.files.end());
     own.environment.insert(config.options.environment.begin(), config.options.environment.end());
   }
@@ -192,17 +194,43 @@ Machine* Park::machine(NodeId node) {
   return &added;
 }
 
-void Park::warn_of_unfinished_work(const WorldView& world) {
-  for (const std::string& warning : coordinator_.tests().warnings()) notes_.warn(warning);
+void Park::review_unfinished_work(const WorldView& world) {
+  for (const NodeId driver : coordinator_.unfinished_drivers())
+    if (!config_.endless.contains(driver)) notes_.raise(doubts::driver, driver, unfinished_driver_text(world, driver));
+  for (const auto& [name, why_unfinished] : coordinator_.tests().outcomes())
+    notes_.count(sim::obligation_id("command", name), why_unfinished.empty() ? 1 : 0, doubts::test_command,
+                 why_unfinished);
   for (const auto& [node, each] : machines_)
     if (world.up(node) && each.has_program() && world.process(node).as<Node>()->is_inside_record())
-      notes_.warn(
+      notes_.raise(
+          doubts::record, node,
           fmt::format("the run ended while {} was printing an assertion or a history entry, which was not checked",
                       world.name(node)));
-  for (const auto& [node, each] : machines_)
+  review_execs();
+}
+
+/// Other faults can rightly make a command fail, so one success is enough for its fault to have had an effect.
+void Park::review_execs() {
+  std::set<std::string> succeeded;
+  std::vector<std::pair<std::string, std::string>> failures;  // the fault's ID, and what its command did
+  for (const auto& [node, each] : machines_) {
+    const std::string& name = config_.names[node.value];
+    for (const auto& [id, status] : each.finished_execs())
+      if (status == 0)
+        succeeded.insert(id);
+      else
+        failures.emplace_back(id, fmt::format("exited with status {} on {}; its output is in the log", status, name));
     for (const std::string& id : each.unfinished_execs())
-      notes_.warn(fmt::format("the command of the fault {} did not finish: {} was down, or the run ended first", id,
-                              config_.names[node.value]));
+      failures.emplace_back(id, fmt::format("did not finish: {} was down, or the run ended first", name));
+  }
+  for (const auto& [id, failure] : failures) {
+    std::string reason = fmt::format("the command of the fault {} {}", id, failure);
+    if (succeeded.contains(id))
+      notes_.warn(std::move(reason));
+    else
+      notes_.writer().count(sim::obligation_id(sim::topics::fault, id), 0, sim::doubts::fault, std::move(reason),
+                            "correct the command, or change its time");
+  }
 }
 
 }  // namespace orrery::programs

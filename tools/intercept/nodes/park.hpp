@@ -35,11 +35,13 @@ class Park {
     return std::make_unique<Node>(config_, NodeOutput(config_, node, patterns_, notes_), *machine(node), coordinator_,
                                   changes_);
   }
-  /// At the end of the run: adds warnings for exec faults, final test commands and records that are
-  /// incomplete.
-  void warn_of_unfinished_work(const WorldView& world);
+  /// At the end of the run: raises doubts about the drivers, test commands, records and exec faults that did not reach
+  /// their end.
+  void review_unfinished_work(const WorldView& world);
 
  private:
+  void review_execs();
+
   Config config_;
   std::vector<LinePattern> patterns_;
   RunNotes notes_{config_};

@@ -86,7 +86,8 @@ namespace {
           "faulty_until_ready", &Options::faulty_until_ready,
           "after a crash, stop, pause or partition, a server counts against the fault budget until it is ready again"),
       option("drivers_must_end", &Options::drivers_must_end,
-             "a driver that still runs at the end of the duration violates programs.jobs_finish"),
+             "a driver that still runs at the end of the duration violates programs.jobs_finish; false: it is endless; "
+             "if this is not set, it is a doubt"),
       option("final_timeout", &Options::final_timeout,
              "how long the final checks may take, including the wait for nodes to be ready"),
       option(
@@ -201,18 +202,21 @@ Parts bind(const SystemSetup& setup) {
     return service;
   };
   parts.remark = [park, raft](const WorldView& world, Remarks& remarks) {
-    park->warn_of_unfinished_work(world);
+    const auto& simulated = dynamic_cast<const sim::World&>(world);
+    // Minimizing cuts a run short and removes what the failure does not need.
+    if (!sim::driver_of(simulated).plan().is_minimized) park->review_unfinished_work(world);
     // Another node that hangs may be why a job fails.
     const std::vector<Hang> hangs = half_open_waits(world, park->answers(), park->answers().last_event());
     for (const Hang& hang : hangs)
       park->notes().hint(hang.node, fmt::format("{} {}", world.name(hang.node), hang.description));
-    const auto& simulated = dynamic_cast<const sim::World&>(world);
+    if (park->notes().has_leader() && !park->config().options.leader.empty() && park->config().plans.size() > 1)
+      require_evaluation(simulated, "programs.one_leader", R"("leader" captured no term)",
+                         R"x(capture it with (?<term>\d+), or add "!programs.one_leader" to "check")x",
+                         park->notes().writer());
     review_fields(sim::driver_of(simulated).plan(), park->notes());
     waive_inapplicable_faults(simulated, park->notes());
     raft->list_obligations(sim::driver_of(simulated).plan(), park->notes().writer());
     park->notes().remark(world, !sim::faults_of(simulated).actions().empty(), remarks);
-    for (const NodeId driver : park->coordinator().unfinished_drivers())
-      remarks.warnings.push_back(unfinished_driver_text(world, driver));
     const sim::Violation* const violation = simulated.violation();
     if (hangs.empty() && violation != nullptr && violation->claim == answers_property)
       remarks.signature = signature_of_line(park->answers().cause_of_trouble(violation->node, violation->at));
