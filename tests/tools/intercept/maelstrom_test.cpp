@@ -107,11 +107,13 @@ TEST_CASE("maelstrom: a diagram shows only the services that are used") {
     CHECK_MESSAGE(picture.find(unused) == std::string::npos, unused);
 }
 
-TEST_CASE("maelstrom: a register that reads 0 before its first write passes, and is counted") {
+TEST_CASE("maelstrom: unlike in Maelstrom, a register that reads 0 before its first write is invalid") {
   NEEDS(need::seccomp());
-  const Ran ran = test(Folder(), "txn-rw-register", "reads-zero");
-  CHECK(ran.status == 0);
-  CHECK_MESSAGE(says(ran, ":garbage-read-count "), ran.out);
+  const Folder folder;
+  const Ran ran = test(folder, "txn-rw-register", "reads-zero");
+  CHECK(ran.status == 1);
+  CHECK_MESSAGE(says(ran, "maelstrom.values_written"), ran.out);
+  CHECK(orrery({"run", folder.at("out/scenario.json"), "--set", R"(check=["!maelstrom.values_written"])"}).status == 0);
 }
 
 TEST_CASE("maelstrom: the same seed gives the same summary, under Maelstrom's names, and its scenario the same run" *
@@ -175,6 +177,21 @@ TEST_CASE("maelstrom: a message that Maelstrom's schemas reject fails the test, 
     CHECK_MESSAGE(ran.status != 1, ran.out, ran.err);
     CHECK_FALSE(says(ran, "maelstrom.well_formed"));
   }
+}
+
+TEST_CASE("maelstrom: unlike in Maelstrom, an element that nobody added is invalid") {
+  NEEDS(need::seccomp());
+  const Ran ran = test_replies(Folder(), "if kind == 'read': body['messages'] = [7]");
+  CHECK(ran.status == 1);
+  CHECK_MESSAGE(says(ran, "contains 7, which no client had added"), ran.out, ran.err);
+}
+
+TEST_CASE("maelstrom: nodes that had no time to converge are undecided") {
+  NEEDS(need::seccomp());
+  const Ran ran = orrery({"run", "tools/intercept/maelstrom/example/broadcast.json#asks-again", "--set",
+                          "recovery=1001ms", "--set", "faults.cut.for=9499ms"});
+  CHECK(ran.status == 4);
+  CHECK_MESSAGE(says(ran, "maelstrom.converges was never evaluated"), ran.out, ran.err);
 }
 
 TEST_CASE("maelstrom: -n names nodes, and store/latest leads to their logs") {

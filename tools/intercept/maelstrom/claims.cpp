@@ -45,8 +45,11 @@ constexpr std::array infos{
            "workload=txn-list-append|txn-rw-register"),
     always("maelstrom.available", "the fraction of operations that succeed is at least the option `availability`",
            "workload=final"),
+    always("maelstrom.values_written",
+           "no read returns a value that nobody wrote, or that only a failed operation wrote",
+           "workload=broadcast|g-set|g-counter|pn-counter|kafka|txn-rw-register"),
 };
-static_assert(infos.size() == static_cast<std::size_t>(Claim::available) + 1);
+static_assert(infos.size() == static_cast<std::size_t>(Claim::values_written) + 1);
 
 class MaelstromJudge final : public Judge {
  public:
@@ -66,6 +69,12 @@ class MaelstromJudge final : public Judge {
       if (const auto* send = std::get_if<Send>(&effect); send != nullptr && !is_client)
         judge_send(step, *send, verdicts);
     }
+  }
+  [[nodiscard]] bool has_deferred_checks() const override { return has_unchecked_results_; }
+  void run_deferred_checks(Verdicts& verdicts) override {
+    has_unchecked_results_ = false;
+    for (const Verdict& verdict : {verdict_on(*config_, history_), verdict_on_availability(*config_, history_)})
+      for (const Ruling& ruling : verdict.rulings) rule(ruling, verdicts);
   }
 
  private:
@@ -108,19 +117,20 @@ class MaelstromJudge final : public Judge {
   void judge_end(const Step& step, const Finish& end, Verdicts& verdicts) {
     const bool was_over = history_.is_over();
     history_.finish(step.now, end);
+    has_unchecked_results_ = true;
     if (step.kind == EventKind::deliver) rule({Claim::replies_fit}, verdicts);
     const bool ends_now = history_.is_over() && !was_over;
     const bool waits_for_the_end = has_final_reads(config_->workload) && config_->workload != Workload::kafka;
     if (!ends_now && (waits_for_the_end || ++ended_ <= judged_at_ + judged_at_ / 4)) return;
     judged_at_ = ended_;
-    for (const Verdict& verdict : {verdict_on(*config_, history_), verdict_on_availability(*config_, history_)})
-      for (const Ruling& ruling : verdict.rulings) rule(ruling, verdicts);
+    run_deferred_checks(verdicts);
   }
 
   std::shared_ptr<const Config> config_;
   History history_;
   std::uint64_t ended_ = 0;  // completed operations
   std::uint64_t judged_at_ = 0;
+  bool has_unchecked_results_ = false;
   Duration second_from_{};
   std::size_t sent_ = 0;  // messages between nodes since second_from_
 };

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/world/world.hpp"
 #include "tools/intercept/maelstrom/operations.hpp"
 
 namespace orrery::maelstrom {
@@ -13,6 +14,8 @@ void History::invoke(const WorldView& world, Duration now, NodeId client, const 
     ++finals_;
     open_finals_.push_back(operation.id);
     if (!has_final_reads(config_->workload)) return;
+    const Duration faults_ended = dynamic_cast<const sim::World&>(world).quiet_since();
+    in_trouble = faults_ended > std::max(now - time_to_agree, Duration(0));
     for (const NodeId one : config_->servers)
       for (const NodeId other : config_->servers) in_trouble = in_trouble || world.parted(one, other);
   }
@@ -26,6 +29,12 @@ void History::finish(Duration now, const Finish& end) {
   own->ended = {++moments_, now};
   own->outcome = end.outcome;
   if (const auto* answered = end.result.as<Answered>()) own->answer = Value::parse(answered->value);
+}
+
+bool History::has_failed_final_read() const {
+  return std::ranges::any_of(operations_, [](const Asked& each) {
+    return each.command.as<Final>() != nullptr && each.has_ended() && !each.is_ok();
+  });
 }
 
 }  // namespace orrery::maelstrom

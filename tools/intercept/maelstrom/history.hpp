@@ -1,6 +1,7 @@
 // The requests and replies of a test's clients, on which all of Maelstrom's verdicts are based.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <limits>
 #include <vector>
@@ -10,6 +11,10 @@
 #include "tools/intercept/maelstrom/options.hpp"
 
 namespace orrery::maelstrom {
+
+/// An incomplete read is a violation only if the nodes have had this long to converge. Maelstrom waits twice as long; a
+/// scenario may read sooner.
+inline constexpr Duration time_to_agree = std::chrono::seconds(5);
 
 /// A time plus a sequence number, which orders events that happen at the same time.
 struct Moment {
@@ -22,7 +27,7 @@ struct Asked {  // NOLINT(bugprone-exception-escape): JSON moves without throwin
   NodeId client;
   Message command;
   Moment invoked;
-  bool in_trouble = false;  ///< a final read while faults still partitioned the nodes
+  bool in_trouble = false;  ///< a final read during faults, or less than time_to_agree after them
   Moment ended{};
   Outcome outcome = Outcome::unknown;
   Value answer{};  ///< of one that ended ok
@@ -43,6 +48,8 @@ class History {
   [[nodiscard]] const std::vector<Asked>& operations() const { return operations_; }
   /// Whether there was a `final` for each node, and all have ended.
   [[nodiscard]] bool is_over() const { return finals_ >= config_->servers.size() && open_finals_.empty(); }
+  /// Whether nothing is known of some node's final state.
+  [[nodiscard]] bool has_failed_final_read() const;
 
  private:
   const Config* config_;

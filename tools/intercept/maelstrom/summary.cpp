@@ -98,11 +98,8 @@ class TestObserver final : public sim::Observer {
       if (!history_.is_over() || validity_of(availability.summary) == Validity::valid)
         all["workload"]["valid?"] = is_storm ? value_of(Validity::unknown) : Value(false);
       if (!history_.is_over()) all["availability"]["valid?"] = all["stats"]["valid?"] = ":unknown";
-    } else {
-      for (const Ruling& ruling : workload.rulings)
-        if (!ruling.evidence.empty()) summary_.warnings.push_back("not all nodes have converged: " + ruling.evidence);
-      if (validity_of(workload.summary) != Validity::valid)
-        summary_.findings.emplace_back("the workload's checker did not report a valid result: see :workload");
+    } else if (validity_of(workload.summary) != Validity::valid) {
+      summary_.findings.emplace_back("the workload's checker did not report a valid result: see :workload");
     }
     for (const Value& part : all) summary_.validity = std::max(summary_.validity, validity_of(part));
     all["valid?"] = value_of(summary_.validity);

@@ -6,22 +6,26 @@
 #include <array>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/host.hpp"
 #include "tools/intercept/checks/answer_service.hpp"
+#include "tools/intercept/checks/state_checks.hpp"
 #include "tools/intercept/linux/fs/fixed_paths.hpp"
 #include "tools/intercept/maelstrom/claims.hpp"
 #include "tools/intercept/maelstrom/client.hpp"
 #include "tools/intercept/maelstrom/node.hpp"
 #include "tools/intercept/maelstrom/operations.hpp"
 #include "tools/intercept/maelstrom/services.hpp"
+#include "tools/intercept/maelstrom/verdict.hpp"
 #include "tools/intercept/nodes/claims.hpp"
 #include "tools/intercept/nodes/park.hpp"
 #include "tools/intercept/nodes/system.hpp"
@@ -54,6 +58,16 @@ Parts bind(const SystemSetup& setup) {
   parts.service = [park](const WorldView& world, Duration now) {
     return programs::answer_service(park->config(), nullptr, world, now);
   };
+  parts.remark = [config](const WorldView& world, Remarks& remarks) {
+    const auto& simulated = dynamic_cast<const sim::World&>(world);
+    if (const std::optional<Claim> property = final_property_of(config->workload))
+      programs::require_evaluation(
+          simulated, claim_infos()[static_cast<std::size_t>(*property)].name,
+          "the final reads were missing, failed, or came before the nodes had time to converge",
+          fmt::format(R"(let a workload of kind "final" read each node at least {} after the faults and the load)",
+                      print_duration(time_to_agree)),
+          {remarks.obligations, sim::driver_of(simulated).plan().system_setup.stances});
+  };
   parts.judges = [config, park] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(programs::make_judge(park->config()));
@@ -63,10 +77,10 @@ Parts bind(const SystemSetup& setup) {
   return parts;
 }
 
-/// The properties that match Maelstrom's verdict; two stricter ones are left out.
+/// As in Maelstrom, a malformed reply only makes the outcome of its operation unknown.
 BundleSpec standard_bundle() {
   BundleSpec bundle = bundle_of("maelstrom", claim_infos());
-  for (const char* stricter : {"maelstrom.replies_fit", "maelstrom.converges"}) std::erase(bundle.claims, stricter);
+  std::erase(bundle.claims, "maelstrom.replies_fit");
   bundle.claims.insert(bundle.claims.end(), {"programs.runs_on", std::string(linearizable_claim.name)});
   return bundle;
 }

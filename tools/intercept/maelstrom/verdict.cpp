@@ -3,6 +3,8 @@
 #include "tools/intercept/maelstrom/verdict.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <utility>
 
 #include <fmt/format.h>
@@ -79,16 +81,40 @@ std::string text_of(const Ranges& ranges) {
   return in_short(fmt::format("{}", fmt::join(parts, " or ")));
 }
 
+/// A read may miss any addition, but cannot exceed those that began before it ended.
+Ruling ruling_on_counter_values(const History& history) {
+  std::map<std::uint64_t, std::pair<std::int64_t, std::int64_t>> bounds{{0, {0, 0}}};  // by Moment::order
+  for (const Asked& each : history.operations()) {
+    const auto* const add = each.command.as<Add>();
+    if (add == nullptr || each.outcome == Outcome::fail) continue;
+    auto next = bounds.rbegin()->second;
+    (add->number < 0 ? next.first : next.second) += add->number;
+    bounds.emplace(each.invoked.order, next);
+  }
+  for (const Asked& each : history.operations()) {
+    if (!each.is_ok() || (each.command.as<Read>() == nullptr && each.command.as<Final>() == nullptr)) continue;
+    const Ranges possible{std::prev(bounds.upper_bound(each.ended.order))->second};
+    if (!has(possible, each.answer.get<std::int64_t>()))
+      return {Claim::values_written, each.client,
+              fmt::format("the read at {} returned {}, but the additions that did not fail allow only {}",
+                          print_duration(each.invoked.at), each.answer.dump(), text_of(possible))};
+  }
+  return {Claim::values_written};
+}
+
 Verdict verdict_on_counter(const History& history) {
   const Ranges acceptable = sums_of(history, Duration::max());
   Verdict verdict{{{"acceptable", acceptable}, {"final-reads", Value::array()}, {"errors", nullptr}}, {}};
+  bool was_too_soon = false;
   for (const Asked& each : history.operations()) {
     if (each.command.as<Final>() == nullptr || !each.is_ok()) continue;
     const auto found = each.answer.get<std::int64_t>();
     verdict.summary["final-reads"].push_back(found);
     if (!has(acceptable, found)) verdict.summary["errors"].push_back(found);
-    if (each.in_trouble || !history.is_over()) continue;
+    if (!history.is_over()) continue;
     const Ranges by_then = sums_of(history, each.invoked.at - time_to_agree);
+    was_too_soon = was_too_soon || (each.in_trouble && !has(by_then, found));
+    if (each.in_trouble && !has(by_then, found)) continue;
     verdict.rulings.push_back(
         {Claim::counter_in_bounds, each.client,
          has(by_then, found)
@@ -96,10 +122,26 @@ Verdict verdict_on_counter(const History& history) {
              : fmt::format("the final read returned {}, but the additions sum to {}", found, text_of(by_then))});
   }
   verdict.summary["valid?"] = verdict.summary["errors"].is_null();
+  verdict.rulings.push_back(ruling_on_counter_values(history));
+  if (history.has_failed_final_read()) leave_undecided(verdict, Claim::counter_in_bounds, "a final read failed");
+  if (was_too_soon) leave_undecided(verdict, Claim::counter_in_bounds, "a node had no time to converge");
   return verdict;
 }
 
 }  // namespace
+
+std::optional<Claim> final_property_of(Workload workload) {
+  if (workload == Workload::broadcast || workload == Workload::g_set) return Claim::converges;
+  if (workload == Workload::kafka) return Claim::records_kept;
+  if (has_final_reads(workload)) return Claim::counter_in_bounds;
+  return std::nullopt;
+}
+
+void leave_undecided(Verdict& verdict, Claim property, std::string_view why) {
+  std::erase_if(verdict.rulings, [&](const Ruling& each) { return each.claim == property && each.evidence.empty(); });
+  if (verdict.summary["valid?"] == true) verdict.summary["valid?"] = ":unknown";
+  verdict.summary["error"] = std::string(why);
+}
 
 checkers::Op& CheckedOps::add(const Asked& asked, const char* name) {
   origins_.push_back(&asked);

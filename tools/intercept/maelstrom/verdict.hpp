@@ -1,9 +1,10 @@
 // Checks a history by the rules of Maelstrom's checker for the workload, and reports the result with Maelstrom's names.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/check/checkers/checkers.hpp"
@@ -27,6 +28,7 @@ enum class Claim : std::uint8_t {
   records_kept,
   isolation,
   available,
+  values_written,
 };
 
 struct Ruling {
@@ -40,9 +42,11 @@ struct Verdict {  // NOLINT(bugprone-exception-escape): JSON moves without throw
   std::vector<Ruling> rulings;
 };
 
-/// An incomplete read is a violation only if the nodes have had this long to converge. Maelstrom waits twice as long; a
-/// scenario may read sooner.
-inline constexpr Duration time_to_agree = std::chrono::seconds(5);
+/// The property that needs the final reads, if the workload has one.
+[[nodiscard]] std::optional<Claim> final_property_of(Workload workload);
+
+/// For final reads that prove nothing: withdraws the rulings that `property` holds. A violation stays.
+void leave_undecided(Verdict& verdict, Claim property, std::string_view why);
 
 /// For an unfinished history, reports only violations that no later operation can undo.
 [[nodiscard]] Verdict verdict_on(const Config& config, const History& history);

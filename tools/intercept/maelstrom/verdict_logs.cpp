@@ -1,5 +1,5 @@
-// Reports on the Kafka workload with the names of jepsen.tests.kafka. Anomalies that Maelstrom does not look for are
-// left out.
+// Reports on the Kafka workload with the names of jepsen.tests.kafka. Of the anomalies that Maelstrom does not look
+// for, only a message that nobody sent counts.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -30,6 +30,7 @@ constexpr std::array kafka_errors = std::to_array<KafkaError>({
     {"int-poll-skip", "int-poll-skip", Claim::offsets_in_order},
     {"lost", "lost-write", Claim::records_kept},
     {"unseen", "unseen", Claim::records_kept},
+    {"unexpected", "unexpected", Claim::values_written},
 });
 
 void add_log_operations(const Asked& asked, CheckedOps& all) {
@@ -83,7 +84,7 @@ Verdict verdict_on_logs(const Config& config, const History& history) {
   Value& types = verdict.summary["error-types"] = Value::array();
   for (const auto& [name, cases] : errors.items()) types.push_back(":" + name);
   verdict.summary["valid?"] = errors.empty();
-  for (const Claim claim : {Claim::offsets_agree, Claim::offsets_in_order, Claim::records_kept})
+  for (const Claim claim : {Claim::offsets_agree, Claim::offsets_in_order, Claim::records_kept, Claim::values_written})
     if (claim != Claim::records_kept || is_whole)
       verdict.rulings.push_back(rulings.try_emplace(claim, Ruling{claim}).first->second);
   return verdict;

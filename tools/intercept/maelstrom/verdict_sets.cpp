@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -60,6 +61,38 @@ Ruling missed(Claim claim, const Config& config, std::int64_t element, const Ele
           config.names[read.client.value], print_duration(read.invoked.at))};
 }
 
+Ruling ruling_on_elements(const CheckedOps& all, const std::map<Value, ElementFate>& fates) {
+  for (const checkers::Op* read : all.ops()) {
+    if (read->name != "read") continue;
+    const Asked& asked = all.origin(read);
+    for (const Value& element : asked.answer) {
+      const auto fate = fates.find(element);
+      if (fate != fates.end() && fate->second.may_be_seen_by(*read)) continue;
+      return {Claim::values_written, asked.client,
+              fmt::format("{} contains {}, which no client had added, or only with an operation that failed",
+                          checkers::mention(*read), in_short(element.dump()))};
+    }
+  }
+  return {Claim::values_written};
+}
+
+/// Whether a final read lacks an element for which its node may have had no time. The last writes before the reads do
+/// not count, as long as there are older ones.
+bool were_read_too_soon(const History& history, const std::map<Value, ElementFate>& fates) {
+  return std::ranges::any_of(history.operations(), [&](const Asked& read) {
+    if (read.command.as<Final>() == nullptr || !read.is_ok()) return false;
+    const std::set<Value> found(read.answer.begin(), read.answer.end());
+    bool lacks_any = false;
+    bool is_any_due = false;
+    for (const auto& [element, fate] : fates) {
+      lacks_any = lacks_any || (fate.known.order < read.invoked.order && !found.contains(element));
+      is_any_due =
+          is_any_due || (fate.known.order < read.invoked.order && fate.known.time <= read.invoked.at - time_to_agree);
+    }
+    return lacks_any && (read.in_trouble || !is_any_due);
+  });
+}
+
 }  // namespace
 
 Verdict verdict_on_set(const Config& config, const History& history) {
@@ -96,6 +129,11 @@ Verdict verdict_on_set(const Config& config, const History& history) {
                   {}};
   if (!latencies.empty()) verdict.summary["stable-latencies"] = quantiles_of(std::move(latencies));
   if (history.is_over()) verdict.rulings = {nothing_lost, converges};
+  verdict.rulings.push_back(ruling_on_elements(all, fates));
+  if (history.has_failed_final_read())
+    leave_undecided(verdict, Claim::converges, "a final read failed");
+  else if (were_read_too_soon(history, fates))
+    leave_undecided(verdict, Claim::converges, "a final read lacks an element, but its node had no time to converge");
   return verdict;
 }
 

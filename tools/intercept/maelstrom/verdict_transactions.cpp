@@ -1,4 +1,5 @@
 // Checks transactions with algorithms/isolation, which uses Elle's models and anomaly names.
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -17,12 +18,17 @@ namespace {
 
 struct Translation {
   CheckedOps operations;
-  std::set<std::pair<std::int64_t, std::string>> written{};  ///< (key, value) pairs
-  std::uint64_t garbage_reads = 0;
+  std::map<std::pair<std::int64_t, std::string>, std::uint64_t> written{};  ///< by key and value: Moment::order
+  Ruling values_written{Claim::values_written};
 };
 
-/// Maelstrom accepts a read of a register value that was never written, because Go's maps return 0; such reads are
-/// ignored.
+bool was_written(const Translation& all, std::int64_t key, const Value& value, const Asked& read) {
+  const auto write = all.written.find({key, value.dump()});
+  return write != all.written.end() && write->second < read.ended.order;
+}
+
+/// Maelstrom accepts a read of a register value that was never written, such as the 0 of a Go map. So that a scenario
+/// can allow these and still check isolation, they violate a property of their own.
 void add_transaction(Translation& into, const Asked& asked, const Txn& txn, bool has_lists) {
   checkers::Op& op = into.operations.add(asked, "txn");
   Value& steps = asked.is_ok() ? op.result : op.value;
@@ -33,11 +39,14 @@ void add_transaction(Translation& into, const Asked& asked, const Txn& txn, bool
     if (step.written) {
       steps.push_back(Value::array({has_lists ? "append" : "w", step.key, *step.written}));
       own.insert(step.key);
-    } else if (has_lists || found.is_null() || own.contains(step.key) ||
-               into.written.contains({step.key, found.dump()})) {
+    } else if (has_lists || found.is_null() || own.contains(step.key) || was_written(into, step.key, found, asked)) {
       steps.push_back(Value::array({"r", step.key, found}));
-    } else {
-      ++into.garbage_reads;
+    } else if (into.values_written.evidence.empty()) {
+      into.values_written = {
+          Claim::values_written, asked.client,
+          fmt::format(
+              "T{} read {} from key {}, which no transaction had written there; a key without a value reads as null",
+              asked.id.value, in_short(found.dump()), step.key)};
     }
   }
 }
@@ -47,7 +56,7 @@ Translation translated(const Config& config, const History& history) {
   for (const Asked& each : history.operations())
     if (const auto* txn = each.command.as<Txn>())
       for (const TxnStep& step : steps_in(txn->steps))
-        if (step.written) all.written.emplace(step.key, std::to_string(*step.written));
+        if (step.written) all.written.try_emplace({step.key, std::to_string(*step.written)}, each.invoked.order);
   for (const Asked& each : history.operations())
     if (const auto* txn = each.command.as<Txn>())
       add_transaction(all, each, *txn, config.workload == Workload::txn_list_append);
@@ -63,7 +72,7 @@ Verdict verdict_of(const Config& config, const Translation& all) {
   const isolation::Words words =
       transactions.words([&](isolation::TransactionId id) { return fmt::format("T{}", asked(id).id.value); });
   Verdict verdict{{{"valid?", true}}, {{Claim::isolation}}};
-  if (all.garbage_reads > 0) verdict.summary["garbage-read-count"] = all.garbage_reads;
+  if (config.workload == Workload::txn_rw_register) verdict.rulings.push_back(all.values_written);
   for (const isolation::Model model : config.models) {
     const isolation::Anomaly* const anomaly = checked.against(model);
     if (anomaly == nullptr && checked.verdict(model) == isolation::Verdict::unknown &&
