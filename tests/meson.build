@@ -158,6 +158,8 @@ test('obligations', python, args: [files('tools/engine/verdict/obligations_test.
   timeout: test_time, workdir: meson.project_source_root())
 test('hidden failures', python, args: [files('tools/engine/fuzz/hidden_failures_test.py'), orrery], suite: 'unit',
   timeout: test_time, workdir: meson.project_source_root())
+test('fuzzing a directory', python, args: [files('tools/engine/fuzz/directory_test.py'), orrery], suite: 'unit',
+  timeout: test_time, workdir: meson.project_source_root())
 test('questions', python, args: [files('tools/engine/fuzz/questions_test.py'), orrery], suite: 'unit', timeout: 600,
   workdir: meson.project_source_root())
 

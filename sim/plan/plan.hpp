@@ -62,6 +62,13 @@ enum class Batch : std::uint8_t {
   campaign,  ///< the seeds of a fuzzing campaign
 };
 
+/// What a fuzzing campaign asks of a scenario. One that is named on the command line is always `stress`.
+enum class CampaignRole : std::uint8_t {
+  stress,     ///< that it survives faults under load, so the lack of either is a doubt
+  good_case,  ///< it has no faults or no load, and owes evidence only for what it has
+  once,       ///< only its own seed, as `run` checks it
+};
+
 /// A world's setup, and what is to happen in it. Of `nodes` the servers come first, then those that the system adds,
 /// then clients.
 struct Plan : WorldSetup {
@@ -75,6 +82,7 @@ struct Plan : WorldSetup {
   std::uint64_t seed = 1;
   std::uint32_t runs = 1;
   Batch batch = Batch::declared;
+  CampaignRole campaign_role = CampaignRole::stress;
   bool quiet = false;  ///< `"randomness": "quiet"`
   /// Questions are written for the scenario's own seed, where each must have exactly one true option. Set this when
   /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
@@ -109,6 +117,7 @@ struct Plan : WorldSetup {
   std::vector<std::string> unsuitable_settings{};  ///< a sentence for each option outside its sensible range
 
   [[nodiscard]] bool is_fuzzed() const { return batch == Batch::campaign; }
+  [[nodiscard]] bool is_stress_test() const { return is_fuzzed() && campaign_role == CampaignRole::stress; }
   /// Whether another run may make up for what one has missed.
   [[nodiscard]] bool has_other_runs() const { return is_fuzzed() || runs > 1; }
   /// Whether one run is all that the scenario's limits are about.

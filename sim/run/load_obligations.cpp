@@ -45,8 +45,8 @@ class LoadObligations {
     const bool has_load = !plan_.streams.empty() || (own_load && own_load().attempted > 0) ||
                           (plan_.scripts.empty() && std::ranges::any_of(plan_.left_out, is_workload));
     const bool is_minimized = plan_.is_minimized && !plan_.is_fuzzed();  // it has only what its bug needs
-    const bool owes_faults = plan_.is_fuzzed() || (has_faults && !is_minimized);
-    const bool owes_load = plan_.is_fuzzed() ? !plan_.system->workloads.empty() : has_load;
+    const bool owes_faults = plan_.is_stress_test() || (has_faults && !is_minimized);
+    const bool owes_load = plan_.is_stress_test() ? !plan_.system->workloads.empty() : has_load;
     const EvidenceAdvice& advice = plan_.system->evidence_advice;
 
     if (owes_faults && evidence.faults_fired == 0)

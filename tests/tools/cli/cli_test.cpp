@@ -185,7 +185,7 @@ TEST_CASE("run and fuzz print the verdict first, and list what was not exercised
   CHECK_FALSE(has(run, "raft.vote_not_withheld"));
   CHECK(has(orrery({"run", file, "-v"}).out, "not exercised by this run: raft."));
   const std::string fuzz = orrery({"fuzz", file, "--seeds", "2", "--jobs", "1"}).out;
-  CHECK(fuzz.starts_with("passed: 2 seeds, "));
+  CHECK(fuzz.starts_with("passed: 2 seeds\n"));
   CHECK_FALSE(has(fuzz, "not exercised"));
   CHECK_FALSE(has(fuzz, "raft.config_safety"));
   CHECK(has(orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "-v"}).out,

@@ -47,7 +47,7 @@ def merged(environment, out):
     """What merge.sbatch makes of the shards in `out`."""
     done = subprocess.run(["bash", SCRIPTS / "merge.sbatch"], env=environment, check=False)
     assert done.returncode == 1, f"a campaign with findings was merged with status {done.returncode}"
-    assert (out / "summary.md").read_text().splitlines()[1].startswith("# Fuzzing campaign: violated")
+    assert (out / "summary.md").read_text().splitlines()[1].startswith("# failed: ")
     return steady((out / "report.json").read_text())
 
 

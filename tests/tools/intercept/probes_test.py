@@ -154,9 +154,9 @@ class RealRunners(ScenarioRuns):
             return "x", "--set", f"faults={json.dumps([kill])}", "--set", "system.recovery_timeout=1s"
 
         def signature(server: str, outage: str) -> str:
-            self.call("fuzz", *generated("--driver", f"suite=PAUSE=1 {command}", server, outage), "--seeds", "1",
-                      "--no-baseline", "--summary", "summary.md", status=1)
-            return (self.directory / "summary.md").read_text().split("| seed 1 |")[1].split(" | ")[0]
+            text = self.call("fuzz", *generated("--driver", f"suite=PAUSE=1 {command}", server, outage), "--seeds", "1",
+                             "--no-baseline", status=1)
+            return "\n".join(line for line in text.splitlines() if line.startswith("  signature "))
 
         good = "python3 notes.py"
         self.assertRegex(self.call("run", *generated("--suite", f"suite={command}", good), status=0),

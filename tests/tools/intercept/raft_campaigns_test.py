@@ -142,7 +142,7 @@ class DefaultScenario(ScenarioRuns):
         return self.call("fuzz", "t/scenario.json", "--seeds", "1..100", "--max-failures", "1", status=status)
 
     def test_a_correct_library_passes(self) -> None:
-        self.assertIn("100 pass", self.campaign("none", 0))
+        self.assertIn("passed: 100 seeds", self.campaign("none", 0))
 
     def test_a_read_without_a_quorum_is_found(self) -> None:
         self.assertIn("failure: linearizable", self.campaign("local_read", 1))

@@ -96,7 +96,7 @@ class Suspicions(ScenarioRuns):
         self.write(service(drivers={"d": f"{PANIC}; {LOAD}"}), **STRICT)
         text, report = self.fuzz("3..4", "--summary", "summary.md", status=4)
         self.assertNotIn("confidence", text)
-        self.assertIn("**Undecided** (seed 3)", (self.directory / "summary.md").read_text())
+        self.assertRegex((self.directory / "summary.md").read_text(), r"(?s)\*\*Undecided\*\* .*replay: .* --seed 3`")
         (doubt,) = report["results"][0]["doubts"]
         self.assertEqual((report["verdict"], doubt["seed"], doubt["runs"]), ("undecided", 3, 2))
         self.assertIn(doubt["name"], self.call("run", f"out/{doubt['file']}", status=4))
@@ -124,7 +124,7 @@ class Suspicions(ScenarioRuns):
 class Campaigns(ScenarioRuns):
     def test_confidence_needs_evidence(self) -> None:
         (self.directory / "s.json").write_text(json.dumps(RAFT))
-        text, report = self.fuzz("3", "--strict", status=0)
+        text, report = self.fuzz("3", "-v", status=0)
         self.assertRegex(text, r"evidence +3 faults fired, \d+ operations succeeded, [\d,]+ checks after a fault")
         self.assertIn("confidence", text)
         text, report = self.fuzz("3", "--set", "faults=[]", status=0)

@@ -14,6 +14,7 @@
 #include "tools/base/output/output_file.hpp"
 #include "tools/cli/commands/command.hpp"
 #include "tools/cli/commands/fuzz_options.hpp"
+#include "tools/cli/commands/fuzz_targets.hpp"
 #include "tools/engine/fuzz/branch_seeds.hpp"
 #include "tools/engine/fuzz/explore_seeds.hpp"
 #include "tools/engine/fuzz/fuzz.hpp"
@@ -61,7 +62,7 @@ void check_summary(const FuzzOptions& given, FuzzOptions& options, Console& cons
 void note_unvaried_scenarios(const FuzzRequest& request, Console& console) {
   if (request.limits.strategy.kind != sim::StrategyKind::random || request.seeds.size() == 1U) return;
   for (const scenario::Scenario& each : request.scenarios)
-    if (each.plan.quiet)
+    if (each.plan.quiet && each.plan.campaign_role != sim::CampaignRole::once)
       console.err << fmt::format(
           "note: {} has \"randomness\": \"quiet\", so every seed gives the same run; `{} recheck` varies a saved "
           "failure\n",
@@ -108,7 +109,7 @@ FuzzRequest request_from(const FuzzOptions& given, FuzzOptions& options, Console
   if (!options.shard.empty())
     request.shard = campaign::parse_shard(options.shard, [](const char* name) { return std::getenv(name); });
   if (!request.seeds.size() && !request.limits.time) throw BadInput("this range of seeds is unbounded; add --time");
-  request.scenarios = load_all(options.selection, console);
+  load_campaign(request, options.out, console);
   check_strategy(request.limits.strategy, request.scenarios);
   review_flags(given, request, console);
   note_unvaried_scenarios(request, console);
@@ -130,7 +131,7 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
   if (options.json)
     console.out << campaign::text_of(report);
   else if (console.verbosity >= 0 || status != as_expected)
-    console.out << plain_summary(report, options.out, console.verbosity > 0);
+    console.out << plain_summary(report, {options.out}, console.verbosity > 0);
   if (!report.interrupted) return status;
   console.err << fmt::format(
       "interrupted: {} done{}\n", counted(report.seeds_run(), "seed"),
@@ -142,11 +143,11 @@ int fuzz_command(Console& console, const FuzzOptions& given) {
 
 Action add_fuzz(Program& program) {
   const auto options = std::make_shared<FuzzOptions>();
-  Arguments command = program.command("fuzz", "run many seeds in parallel, and report and minimize the failures",
-                                      "  orrery fuzz scenarios/raft/chaos.json --seeds 1..5000 --jobs 2 --out "
-                                      "out\n"
-                                      "  orrery fuzz scenarios/raft --mutant raft.commit_old_term --time 10m "
-                                      "--shard 2/8 --out out-2");
+  Arguments command =
+      program.command("fuzz", "run many seeds in parallel, and report and minimize the failures",
+                      "  orrery fuzz scenarios/raft/chaos.json --seeds 1..5000 --jobs 2 --out "
+                      "out\n"
+                      "  orrery fuzz scenarios --time 10m --known known --out out --summary out/summary.md");
   add_fuzz_options(command, *options);
   return [options](Console& console) { return fuzz_command(console, *options); };
 }

@@ -208,7 +208,7 @@ std::vector<ShownRuns> run_all(Console& console, const RunOptions& options,
 std::string junit_of(const std::vector<ShownRuns>& results, const std::string& when) {
   std::vector<campaign::Report> reports;
   for (const ShownRuns& each : results) reports.emplace_back(each.report).interrupted = InterruptWatch::interrupted();
-  return campaign::junit_of(reports, when);
+  return campaign::junit_of("run", reports, when);
 }
 
 int run_command(Console& console, RunOptions options) {

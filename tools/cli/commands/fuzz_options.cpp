@@ -106,7 +106,7 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.option("--resume DIR", into.resume,
                  "resume the campaign in this directory with its original options, except for those given again");
   command.option("--known DIR", into.known,
-                 "report the failures saved in this directory as known, without failing the campaign");
+                 "report the failures saved in this directory as known or as fixed, without failing the campaign");
   command.option("--max-failures N", into.max_failures, "stop after N failures");
   command.flag("--require-sometimes", into.require_sometimes,
                "fail if there is a reachability (`sometimes`) property that no seed reaches");
@@ -118,7 +118,7 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.option("--seed-memory MIB", into.seed_memory,
                  "the address space limit of each worker process (default: 4096)");
   command.flag("--no-baseline", into.no_baseline,
-               "do not begin with a run without faults, for a strict scenario that cannot work without its faults");
+               "do not begin with a run without faults, for a scenario that cannot work without its faults");
   command.flag("--no-shrink", into.no_shrink, "save failures without minimizing them");
   command.option("--shrink-time TIME", into.shrink_time,
                  "the time limit for minimizing each distinct failure, with --out (default: 60s)");

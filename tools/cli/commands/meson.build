@@ -18,6 +18,7 @@ commands_sources = files(
   'debug_options.cpp',
   'first_use.cpp',
   'fuzz_options.cpp',
+  'fuzz_targets.cpp',
   'new_ci.cpp',
   'testbed.cpp',
 )

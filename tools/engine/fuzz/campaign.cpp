@@ -2,6 +2,8 @@
 #include "tools/engine/fuzz/campaign.hpp"
 
 #include <algorithm>
+#include <limits>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -17,8 +19,6 @@
 
 namespace orrery::campaign {
 namespace {
-
-using Clock = std::chrono::steady_clock;
 
 constexpr std::uint64_t ahead_max = 4'096;  // runs begun and not yet in the report
 constexpr std::uint64_t queued_max = 4;     // jobs per worker that wait for one
@@ -43,7 +43,12 @@ tools::RunSpec CampaignLimits::spec_of(const sim::Plan& plan, const sim::Attempt
 
 Campaign::Campaign(const std::vector<scenario::Scenario>& scenarios, Seeds seeds, Shard shard, CampaignLimits limits,
                    Report& report)
-    : scenarios_(scenarios), seeds_(std::move(seeds)), shard_(shard), limits_(std::move(limits)), report_(report) {
+    : scenarios_(scenarios),
+      seeds_(std::move(seeds)),
+      shard_(shard),
+      limits_(std::move(limits)),
+      report_(report),
+      lanes_(scenarios.size()) {
   if (limits_.strategy.kind != sim::StrategyKind::guided) return;
   // A generation may reach beyond the last seed; what does is never run.
   const auto seed_of = [mine = seeds_, shard](std::uint64_t n) { return mine.at(position_of(shard, n)).value_or(0); };
@@ -52,19 +57,53 @@ Campaign::Campaign(const std::vector<scenario::Scenario>& scenarios, Seeds seeds
 
 /// The next generation, once the one before is in the report.
 void Campaign::breed() {
-  if (searches_.empty() || done_ < bred_) return;
+  if (searches_.empty() || done_ < bred_ * searches_.size()) return;
   for (Search& each : searches_) each.generation = each.guided.next_generation();
-  bred_ += sim::Guided::generation_size * searches_.size();
+  bred_ += sim::Guided::generation_size;
 }
 
-std::optional<Campaign::Task> Campaign::task_at(std::uint64_t number) const {
-  const std::uint64_t scenario = number % scenarios_.size();
-  const std::uint64_t mine = number / scenarios_.size();
-  const auto seed = seeds_.at(position_of(shard_, mine));
+std::optional<sim::Attempt> Campaign::attempt_at(std::uint64_t scenario, std::uint64_t number) const {
+  if (const sim::Plan& plan = scenarios_[scenario].plan; plan.campaign_role == sim::CampaignRole::once)
+    return number == 0 && shard_.index == 1 ? std::optional(sim::Attempt{plan.seed, {}}) : std::nullopt;
+  const auto seed = seeds_.at(position_of(shard_, number));
   if (!seed) return std::nullopt;
-  if (searches_.empty()) return Task{scenario, {*seed, {}}};
+  if (searches_.empty()) return sim::Attempt{*seed, {}};
   if (number >= bred_) return std::nullopt;
-  return Task{scenario, searches_[scenario].generation[mine % sim::Guided::generation_size]};
+  return searches_[scenario].generation[number % sim::Guided::generation_size];
+}
+
+/// The one that has had the least time, counting each open run as an average one, and then the fewest runs. Before its
+/// first run has ended, a scenario gets further ones only for workers that have nothing else to do.
+std::optional<std::uint64_t> Campaign::next_to_begin(bool has_idle_worker) const {
+  const std::uint64_t ahead = std::max(ahead_max / lanes_.size(), limits_.workers.workers * queued_max);
+  std::optional<std::uint64_t> best;
+  std::pair<std::uint64_t, std::uint64_t> least;
+  for (std::uint64_t i = 0; i < lanes_.size(); ++i) {
+    const Lane& lane = lanes_[i];
+    if (!attempt_at(i, lane.begun)) continue;
+    std::pair<std::uint64_t, std::uint64_t> used{0, lane.begun};
+    if (const ScenarioTally& tally = report_.scenarios[i]; shares_time()) {
+      const std::uint64_t open = lane.begun - lane.done - lane.early.size();
+      const bool is_unknown = tally.timed_seeds == 0 && open > 0;
+      if (lane.begun - lane.done >= ahead || (is_unknown && !has_idle_worker)) continue;
+      used.first = is_unknown ? std::numeric_limits<std::uint64_t>::max()
+                              : tally.timed_ns + open * tally.timed_ns / std::max<std::uint64_t>(tally.timed_seeds, 1);
+    }
+    if (best && used >= least) continue;
+    best = i;
+    least = used;
+  }
+  return best && lanes_[*best].begun - lanes_[*best].done < ahead ? best : std::nullopt;
+}
+
+std::optional<std::uint64_t> Campaign::next_to_add() const {
+  std::optional<std::uint64_t> next;
+  for (std::uint64_t i = 0; i < lanes_.size(); ++i) {
+    const bool has_run =
+        shares_time() ? lanes_[i].early.contains(lanes_[i].done) : attempt_at(i, lanes_[i].done).has_value();
+    if (has_run && (!next || lanes_[i].done < lanes_[*next].done)) next = i;
+  }
+  return next;
 }
 
 bool Campaign::enough() const { return limits_.failures && news_ >= *limits_.failures; }
@@ -75,25 +114,26 @@ void Campaign::add(SeedRecord& record) {
     record.features = searches_[record.scenario].guided.learn({record.seed, record.mutations}, record.features);
   report_.add(record);
   ++done_;
+  ++lanes_[record.scenario].done;
   if (record.failure && !(limits_.is_known && limits_.is_known(*record.failure))) ++news_;
 }
 
-void Campaign::report_stalled_seed() {
-  const Task task = task_at(done_).value();
+void Campaign::report_stalled_seed(const Task& task) {
+  const sim::Attempt attempt = attempt_at(task.scenario, task.number).value();
   report_.scenarios[task.scenario].obligations[stalled_seed_id] = {
       .runs_unmet = 1,
       .level = ObligationLevel::wanted,
       .doubt = {"unchecked.seeds", DoubtKind::unfinished,
-                fmt::format("seed {} took most of the time, and was still running at its end", task.attempt.seed),
+                fmt::format("seed {} took most of the time, and was still running at its end", attempt.seed),
                 "allow more time, or replay it to see whether it ends"},
-      .seed = task.attempt.mutations.empty() ? std::optional(task.attempt.seed) : std::nullopt};
+      .seed = attempt.mutations.empty() ? std::optional(attempt.seed) : std::nullopt};
 }
 
 void Campaign::resume(const std::vector<SeedRecord>& done) {
   for (SeedRecord record : done) {
     breed();
-    const auto task = task_at(done_);
-    if (!task || task->scenario != record.scenario || task->attempt != sim::Attempt{record.seed, record.mutations})
+    if (record.scenario >= lanes_.size() ||
+        attempt_at(record.scenario, lanes_[record.scenario].begun++) != sim::Attempt{record.seed, record.mutations})
       throw tools::BadInput(
           fmt::format("the journal file belongs to a different fuzzing campaign: it records seed {} where another seed "
                       "was expected",
@@ -104,7 +144,11 @@ void Campaign::resume(const std::vector<SeedRecord>& done) {
 
 CampaignProgress Campaign::progress() const {
   CampaignProgress progress{done_, std::nullopt, report_.failures.size()};
-  if (const auto size = seeds_.size()) progress.of = seeds_of_shard(shard_, *size) * scenarios_.size();
+  if (const auto size = seeds_.size()) {
+    const auto once =
+        static_cast<std::uint64_t>(std::ranges::count(report_.scenarios, true, &ScenarioTally::runs_once));
+    progress.of = seeds_of_shard(shard_, *size) * (lanes_.size() - once) + (shard_.index == 1 ? once : 0);
+  }
   return progress;
 }
 
@@ -119,34 +163,36 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
     if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);
     return fmt::format("{} {}", std::chrono::nanoseconds(Clock::now() - began).count(), line_of(record));
   });
-  const std::uint64_t first = done_;
-  std::uint64_t next = done_;                 // the run to be submitted next
-  std::map<std::uint64_t, SeedRecord> early;  // by number: answers that came before their turn
+  std::map<std::uint64_t, Task> open;  // by job
+  std::size_t dropped = 0;             // the last of them, when the time is over
   const auto submit_more = [&] {
     breed();
     const bool over = limits_.time && Clock::now() - begin >= *limits_.time;
-    while (!over && next - done_ < ahead_max && pool.open() < limits_.workers.workers * queued_max) {
-      const std::optional<Task> task = task_at(next);
-      if (!task) return;
-      tools::RunSpec spec = limits_.spec_of(scenarios_[task->scenario].plan, task->attempt);
+    if (over) dropped += pool.forget_waiting();
+    while (!over && pool.open() < limits_.workers.workers * queued_max) {
+      const std::optional<std::uint64_t> scenario = next_to_begin(pool.open() < limits_.workers.workers);
+      if (!scenario) return;
+      const Task task{*scenario, lanes_[*scenario].begun++, Clock::now()};
+      tools::RunSpec spec = limits_.spec_of(scenarios_[*scenario].plan, attempt_at(*scenario, task.number).value());
       spec.source = {};  // the worker has the scenario already
-      pool.submit(Json::array({task->scenario, tools::spec_to_json(spec)}).dump());
-      ++next;
+      open.emplace(pool.submit(Json::array({*scenario, tools::spec_to_json(spec)}).dump()), task);
     }
-    if (over) next -= pool.forget_waiting();
   };
   // A failure in a later seed is worth waiting for, because it enters the report only after those before it.
-  const auto must_end = [&] {
-    return limits_.time && Clock::now() - begin >= *limits_.time + limits_.workers.last_wait &&
-           std::ranges::none_of(early, [](const auto& each) { return each.second.failure.has_value(); });
+  const auto holds_failure = [](const Lane& lane) {
+    return std::ranges::any_of(lane.early, [](const auto& each) { return each.second.failure.has_value(); });
   };
-  Clock::time_point last_added = begin;
   while (!enough()) {
     submit_more();
-    if (pool.busy() > 0 && must_end()) {
+    if (pool.busy() > 0 && limits_.time && Clock::now() - begin >= *limits_.time + limits_.workers.last_wait &&
+        std::ranges::none_of(lanes_, holds_failure)) {
       pool.abandon();
       // Some seed is nearly always running. One that took longer than all before it together may never end.
-      if (Clock::now() - last_added > last_added - begin + limits_.spent) report_stalled_seed();
+      for (const auto& [job, task] : open | std::views::take(open.size() - dropped)) {
+        const Lane& lane = lanes_[task.scenario];
+        const Clock::time_point since = std::max(task.submitted, lane.last_added);
+        if (task.number == lane.done && Clock::now() - since > since - begin + limits_.spent) report_stalled_seed(task);
+      }
       break;
     }
     const std::optional<tools::JobResult> answer = pool.next(limits_.workers.patience);
@@ -157,27 +203,29 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
       if (stopped || pool.open() == 0) break;
       continue;
     }
-    const std::uint64_t number = first + answer->job;
-    const Task task = *task_at(number);
-    if (answer->death) {
-      early.emplace(number, record_of_death(task.scenario, task.attempt, *answer->death));
-    } else {
-      std::size_t digits = 0;
-      ScenarioTally& tally = report_.scenarios[task.scenario];
-      tally.timed_ns += std::stoull(answer->text, &digits);
-      ++tally.timed_seeds;
-      early.emplace(number, read_record(std::string_view(answer->text).substr(digits + 1)));
-    }
-    for (auto turn = early.begin(); turn != early.end() && turn->first == done_ && !enough();
-         turn = early.erase(turn)) {
-      add(turn->second);
-      added(turn->second);
-      last_added = Clock::now();
+    const Task task = open.extract(answer->job).mapped();
+    std::size_t digits = 0;
+    ScenarioTally& tally = report_.scenarios[task.scenario];
+    ++tally.timed_seeds;
+    tally.timed_ns += answer->death
+                          ? static_cast<std::uint64_t>(std::chrono::nanoseconds(Clock::now() - task.submitted).count())
+                          : std::stoull(answer->text, &digits);
+    lanes_[task.scenario].early.emplace(
+        task.number,
+        answer->death ? record_of_death(task.scenario, attempt_at(task.scenario, task.number).value(), *answer->death)
+                      : read_record(std::string_view(answer->text).substr(digits + 1)));
+    for (auto next = next_to_add(); next && !enough(); next = next_to_add()) {
+      Lane& lane = lanes_[*next];
+      auto turn = lane.early.extract(lane.done);
+      if (turn.empty()) break;
+      add(turn.mapped());
+      added(turn.mapped());
+      lane.last_added = Clock::now();
     }
   }
   report_.second_chances += pool.second_chances();
   breed();
-  report_.cut_short = enough() && task_at(done_).has_value();
+  report_.cut_short = enough() && next_to_add().has_value();
 }
 
 Report begin_report(const std::vector<scenario::Scenario>& scenarios) {

@@ -1,7 +1,8 @@
 // A campaign: every seed of every scenario, in worker processes, added to one report in the order of the seeds, so that
-// nothing in it depends on which process was how fast. Whatever ends it early ends it after a seed: the report is of
-// all seeds up to there. `guided` makes as many attempts as there are seeds, a generation after the other, with a
-// search of its own for each scenario.
+// nothing in it depends on which process was how fast. Whatever ends it early ends it after a seed: the report has
+// each scenario's seeds up to there. The scenarios take turns. With a time limit they get equal time instead, unless
+// their order affects the result: with a limit on failures, or with `guided`, which searches each scenario in
+// generations of attempts.
 #pragma once
 
 #include <chrono>
@@ -65,10 +66,19 @@ class Campaign {
   [[nodiscard]] CampaignProgress progress() const;
 
  private:
-  /// One run, by its number: seeds come in their order, for each seed the scenarios in theirs.
+  using Clock = std::chrono::steady_clock;
+  /// The runs of one scenario, numbered from 0.
+  struct Lane {
+    std::uint64_t begun = 0;
+    std::uint64_t done = 0;                     ///< in the report
+    std::map<std::uint64_t, SeedRecord> early;  ///< answers that came before their turn
+    Clock::time_point last_added;
+  };
+  /// A run that has been submitted.
   struct Task {
     std::uint64_t scenario;
-    sim::Attempt attempt;
+    std::uint64_t number;
+    Clock::time_point submitted;
   };
   /// What guided knows of a scenario, and the generation under way.
   struct Search {
@@ -77,20 +87,25 @@ class Campaign {
   };
   void breed();
   /// Nothing: there are no more, or guided does not know it yet.
-  [[nodiscard]] std::optional<Task> task_at(std::uint64_t number) const;
+  [[nodiscard]] std::optional<sim::Attempt> attempt_at(std::uint64_t scenario, std::uint64_t number) const;
+  [[nodiscard]] bool shares_time() const { return limits_.time && !limits_.failures && searches_.empty(); }
+  /// These return a scenario, or nothing if none has such a run.
+  [[nodiscard]] std::optional<std::uint64_t> next_to_begin(bool has_idle_worker) const;
+  [[nodiscard]] std::optional<std::uint64_t> next_to_add() const;
   [[nodiscard]] bool enough() const;
   void add(SeedRecord& record);
-  void report_stalled_seed();
+  void report_stalled_seed(const Task& task);
 
   const std::vector<scenario::Scenario>& scenarios_;
   Seeds seeds_;
   Shard shard_;
   CampaignLimits limits_;
   Report& report_;
-  std::uint64_t done_ = 0;        // runs in the report: all of a number below
+  std::vector<Lane> lanes_;       // by scenario
+  std::uint64_t done_ = 0;        // runs in the report
   std::uint64_t news_ = 0;        // failures among them that are not known
   std::vector<Search> searches_;  // guided: by scenario
-  std::uint64_t bred_ = 0;        // guided: runs in the generations up to the one under way
+  std::uint64_t bred_ = 0;        // guided: each scenario's runs in the generations up to the one under way
 };
 
 /// An empty report of these scenarios.

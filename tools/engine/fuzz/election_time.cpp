@@ -120,6 +120,7 @@ void scale_to_election_time(FuzzRequest& request, FuzzListener& listener) {
     scenario::Scenario scaled = scenario_from(file, each);
     scaled.plan.variant = scaled.document.variant = each.plan.variant;
     scaled.plan.sweep = scaled.document.sweep = each.plan.sweep;
+    scaled.plan.campaign_role = each.plan.campaign_role;
     each = std::move(scaled);
   }
 }

@@ -55,6 +55,7 @@ class Fuzzer {
     run_seeds();
     review_failures();
     if (directory_) save_failures();
+    known_.list_files(report_);
     report_.interrupted = InterruptWatch::interrupted();
     listener_.on_end(report_);
     if (directory_) directory_->finish(report_, listener_);
@@ -96,6 +97,10 @@ class Fuzzer {
 
   void begin_report() {
     report_ = campaign::begin_report(request_.scenarios);
+    for (const PassedOver& each : request_.skipped) {
+      report_.scenarios.emplace_back().file = each.file;
+      report_.scenarios.back().skipped = each.why;
+    }
     report_.build = head_.build;
     report_.strategy = request_.limits.strategy;
     report_.contents = head_.scenarios;

@@ -16,6 +16,7 @@ namespace orrery::tools {
 struct FuzzRequest {
   std::vector<scenario::Scenario> scenarios;
   Selection selection;  ///< from which they were loaded
+  std::vector<PassedOver> skipped{};  ///< the scenarios of its directories that cannot be run; each is a doubt
   campaign::Seeds seeds;
   campaign::Shard shard{};
   campaign::CampaignLimits limits{};

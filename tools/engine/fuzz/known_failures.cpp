@@ -1,4 +1,4 @@
-// A saved failure is rechecked at most once, when a new failure first may match it.
+// A saved failure is rechecked at most once: when a new failure first may match it, or else at the end.
 #include "tools/engine/fuzz/known_failures.hpp"
 
 #include <algorithm>
@@ -13,6 +13,7 @@
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/trace/json_value.hpp"
 #include "tools/base/console/failure.hpp"
+#include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/plain_text.hpp"
@@ -116,6 +117,13 @@ const KnownFailures::Rechecked& KnownFailures::rechecked(const std::string& file
         fmt::format("{}: {} no longer fails and can be removed; failures with the same signature count as new",
                     program_name(), file));
   return rechecked_.emplace(file, std::move(result)).first->second;
+}
+
+void KnownFailures::list_files(campaign::Report& report) {
+  for (const Kept& kept : kept_)
+    if (rechecked_.contains(kept.file) ||
+        (!kept.claim.empty() && report.shard.index == 1 && !InterruptWatch::interrupted()))
+      report.known_files[kept.file] = rechecked(kept.file).is_fixed;
 }
 
 void KnownFailures::look_past(const scenario::Scenario& scenario, const campaign::CampaignLimits& limits,

@@ -26,6 +26,8 @@ class KnownFailures {
   [[nodiscard]] bool has(const campaign::Failure& failure);
   /// Marks the groups that have at least one known signature, besides those that a simpler one of the group explains.
   void mark(campaign::Report& report);
+  /// Lists the saved failures that were rechecked. The first shard also rechecks those that no seed has matched.
+  void list_files(campaign::Report& report);
   /// If a seed of unmodified binaries has ended at a known violation, repeats it without the properties of all known
   /// ones. A later violation becomes a warning of the record, and no failure, because the known bug may have caused it.
   /// For the process of a seed.

@@ -95,6 +95,8 @@ Json json_of(const ScenarioTally& scenario, const tools::Tally& tally, std::uint
             {"events", scenario.events},
             {"simulated_ns", scenario.simulated_ns},
             {"digest", to_string(scenario.digest)}};
+  if (scenario.runs_once) json["runs_once"] = true;
+  if (!scenario.skipped.empty()) json["skipped"] = scenario.skipped;
   tools::add_tally_json(tally, json);
   if (!scenario.measurements.main.empty() || !scenario.measurements.limits.empty()) {
     tools::add_measurements_json(scenario.measurements, json);
@@ -138,6 +140,8 @@ ScenarioTally read_scenario(const Json& json) {
   scenario.sweep = get<Text>(json, "sweep");
   scenario.system = get<Text>(json, "system");
   scenario.mutants = get<Texts>(json, "mutants");
+  scenario.runs_once = get_or(json, "runs_once", false);
+  scenario.skipped = get_or<Text>(json, "skipped", "");
   scenario.expects = get<Texts>(json, "expects");
   scenario.not_judged = get<Texts>(json, "not_judged");
   scenario.runs = get<Number>(json, "seeds_run");
@@ -285,6 +289,7 @@ Report report_of(const Json& json) {
                                get<Number>(each, "events")});
     static_cast<void>(report.groups.at(report.failures.back().group));
   }
+  report.known_files = get_or(json, "known_files", report.known_files);
   report.wall_ns = get<Number>(json.at("timing"), "wall_ns");
   report.jobs = get<Number>(json.at("timing"), "jobs");
   report.second_chances = get<Number>(json.at("timing"), "second_chances");
@@ -338,6 +343,7 @@ Json json_of(const Report& report) {
   json["groups"] = Json::array();
   for (const auto& [id, group] : report.groups) json["groups"].push_back(json_of(report, group));
   json["failures"] = failures_json(report);
+  if (!report.known_files.empty()) json["known_files"] = report.known_files;
   const double seconds = static_cast<double>(report.wall_ns) / 1e9;
   const auto rate = [&](std::uint64_t count) {
     return seconds > 0 ? static_cast<std::uint64_t>(static_cast<double>(count) / seconds) : 0;

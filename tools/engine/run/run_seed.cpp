@@ -16,8 +16,13 @@ namespace orrery::campaign {
 sim::Plan campaign_plan(const scenario::Scenario& scenario, std::uint64_t seed) {
   sim::Plan plan = scenario::plan_of(scenario, seed);
   plan.seed = seed;
-  plan.batch = sim::Batch::campaign;
-  plan.questions_optional = true;
+  plan.campaign_role = scenario.plan.campaign_role;
+  if (plan.campaign_role == sim::CampaignRole::once) {
+    plan.runs = 1;
+  } else {
+    plan.batch = sim::Batch::campaign;
+    plan.questions_optional = true;
+  }
   return plan;
 }
 

@@ -174,6 +174,7 @@ ScenarioTally empty_tally(const sim::Plan& plan) {
   tally.sweep = plan.sweep;
   tally.system = plan.system->name;
   tally.mutants = plan.mutants;
+  tally.runs_once = plan.campaign_role == sim::CampaignRole::once;
   return tally;
 }
 
@@ -357,6 +358,7 @@ Report merged(const std::vector<std::pair<std::string, Report>>& named) {
     whole.failures.insert(whole.failures.end(), other.failures.begin(), other.failures.end());
     for (const auto& [id, group] : other.groups)
       if (const auto [place, fresh] = whole.groups.try_emplace(id, group); !fresh) join(place->second, group);
+    for (const auto& [file, is_fixed] : other.known_files) whole.known_files[file] |= is_fixed;
     whole.interrupted = whole.interrupted || other.interrupted;
     whole.cut_short = whole.cut_short || other.cut_short;
     whole.wall_ns = std::max(whole.wall_ns, other.wall_ns);

@@ -24,7 +24,9 @@ void CampaignConsole::on_failure(const campaign::SeedRecord& record) {
 
 void CampaignConsole::on_saved_at_once(const campaign::Report& report, const SavedFailure& saved) {
   CampaignFiles::on_saved_at_once(report, saved);
-  if (console_.verbosity >= 0) console_.err << group_summary(report, saved.group, directory()) << std::flush;
+  if (console_.verbosity >= 0)
+    console_.err << finding_text(finding_of(report, saved.group, directory()), report.scenarios.size() > 1)
+                 << std::flush;
 }
 
 void CampaignConsole::on_minimizing(const campaign::Group& group) {
@@ -36,7 +38,7 @@ void CampaignConsole::on_minimizing_progress(std::string_view line) { minimizing
 
 void CampaignConsole::on_end(const campaign::Report& report) {
   CampaignFiles::on_end(report);
-  if (!summary_.empty()) write_output(summary_, OutputKind::summary, markdown_summary(report));
+  if (!summary_.empty()) write_output(summary_, OutputKind::summary, markdown_summary(report, {directory().string()}));
 }
 
 }  // namespace orrery::tools

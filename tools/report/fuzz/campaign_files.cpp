@@ -64,7 +64,7 @@ void CampaignFiles::on_saved(const SavedFailure& saved) {
 void CampaignFiles::on_end(const campaign::Report& report) {
   if (!directory_.empty())
     write_output(directory_ / "junit.xml", OutputKind::junit,
-                 campaign::junit_of({&report, 1}, campaign::time_text(begin_)));
+                 campaign::junit_of("fuzz", {&report, 1}, campaign::time_text(begin_)));
 }
 
 void CampaignFiles::warn_of(const std::string& file, const std::string& why_not) {

@@ -2,6 +2,7 @@
 fuzz_report_sources = files(
   'campaign_console.cpp',
   'campaign_files.cpp',
+  'findings.cpp',
   'fuzz_progress.cpp',
   'fuzz_summary.cpp',
 )

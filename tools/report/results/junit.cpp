@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -72,6 +73,7 @@ void apply_obligation(const tools::Tally& tally, const std::string& id, Case& on
   if (state == tools::ObligationState::met) return;
   one.outcome = state == tools::ObligationState::failed ? Verdict::failed : Verdict::skipped;
   if (state != tools::ObligationState::waived || one.message.empty()) one.message = found->second.doubt.reason;
+  if (const auto& seed = found->second.seed) one.text = fmt::format("seed {}\n", *seed);
 }
 
 Case property_case(const Report& report, std::uint64_t scenario, const tools::Tally& tally, const std::string& name) {
@@ -147,6 +149,7 @@ std::vector<Case> cases_of(const Report& report, std::uint64_t scenario, const t
     apply_obligation(tally, each.id, one);
     if (topic != sim::topics::limit) continue;
     has_unchecked_limit = has_unchecked_limit || one.outcome != Verdict::passed;
+    if (one.outcome == Verdict::failed) continue;
     if (const Case missed = limit_case(report, scenario, subject); missed.outcome != Verdict::passed) one = missed;
   }
   for (const std::string_view other : other_failures) {
@@ -219,7 +222,6 @@ tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, std::si
     each.type = each.name;
     each.name = case_name(each, tally.sweep);
     each.message = each.message.substr(0, each.message.find('\n'));
-    each.class_name = class_of(tally);
     each.seconds = seconds / static_cast<double>(suite.cases.size());
   }
   suite.attributes = {{"package", tally.system},
@@ -244,11 +246,18 @@ tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, std::si
 
 std::string time_text(std::time_t time) { return fmt::format("{:%Y-%m-%dT%H:%M:%S}", fmt::gmtime(time)); }
 
-std::string junit_of(std::span<const Report> reports, const std::string& when) {
+std::string junit_of(std::string_view command, std::span<const Report> reports, const std::string& when) {
   std::vector<tools::JunitSuite> suites;
+  std::map<std::pair<std::string, std::string>, int> uses;  // CI systems keep only one case of a class and a name
   for (const Report& report : reports)
-    for (std::uint64_t i = 0; i < report.scenarios.size(); ++i)
-      suites.push_back(suite_of(report, i, suites.size(), when));
+    for (std::uint64_t i = 0; i < report.scenarios.size(); ++i) {
+      tools::JunitSuite& suite = suites.emplace_back(suite_of(report, i, suites.size(), when));
+      suite.name = fmt::format("{} {}", command, suite.name);
+      for (Case& each : suite.cases) {
+        each.class_name = fmt::format("{}.{}", command, class_of(report.scenarios[i]));
+        if (const int use = ++uses[{each.class_name, each.name}]; use > 1) each.name += fmt::format(" ({})", use);
+      }
+    }
   return tools::junit_xml(suites);
 }
 

@@ -6,6 +6,7 @@
 #include <ctime>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "tools/engine/verdict/report.hpp"
 
@@ -14,7 +15,8 @@ namespace orrery::campaign {
 /// A time as 2026-01-31T12:00:00, in UTC.
 [[nodiscard]] std::string time_text(std::time_t time);
 
-/// `when`: time_text() of when the campaign began.
-[[nodiscard]] std::string junit_of(std::span<const Report> reports, const std::string& when);
+/// `command`: `run` or `fuzz`, with which the names of suites and classes begin, since one job may upload both reports.
+/// `when`: time_text() of when it began.
+[[nodiscard]] std::string junit_of(std::string_view command, std::span<const Report> reports, const std::string& when);
 
 }  // namespace orrery::campaign

@@ -80,7 +80,7 @@ TEST_CASE("exploration is the same for any processes and shards, and is reported
   const Ran told = campaign.fuzz({"--explore", "2000"});
   CHECK(told.out.find(fmt::format("--seeds {0}..{0} --explore 2000", whole["groups"][0]["seed"].get<int>())) !=
         std::string::npos);
-  CHECK(told.out.find("explored: ") != std::string::npos);
+  CHECK(told.out.find("\n  explored    ") != std::string::npos);
 }
 
 TEST_CASE("the oldest messages are redelivered only if the scenario duplicates messages") {

@@ -64,7 +64,8 @@ TEST_CASE("a campaign that never reaches a required property of the scenario doe
     "check": [{"id": "far", "sometimes": "n1.term == 99"}]})");
   const Ran ran = tools::orrery({"fuzz", file, "--seeds", "1..3", "--require-sometimes", "--out", file + ".out"});
   CHECK(ran.status == 1);
-  CHECK(has(ran.out, "NOT as expected, 3 without a violation"));
+  CHECK(ran.out.starts_with("failed: far was reached in no seed"));
+  CHECK(has(ran.out, "far.json: failed, 3 seeds\n"));
   CHECK_FALSE(has(ran.out, "describe far"));
 }
 
@@ -92,7 +93,7 @@ TEST_CASE("a violation that a scenario expects has to show in some seed, and no 
   const std::string summary = folder.at("summary.md");
   const Ran words = orrery({"fuzz", file + "#bad", "--seeds", "1..60", "--summary", summary});
   CHECK_MESSAGE(has(words.out, "--seed " + seed), words.out);
-  CHECK(has(read_file(summary).value_or(""), "seed " + seed + " shows it"));
+  CHECK(has(read_file(summary).value_or(""), "--seed " + seed));
 
   // Shards and a campaign that goes on know as much.
   const std::string one = folder.write("1.json", fuzz(file + "#bad", {"--seeds", "1..60", "--shard", "1/2"}).out);
@@ -196,7 +197,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
   CHECK(group.at("id").get<std::string>() + ".json" == found);
   CHECK(group.at("failure").at("trail") == Json::array({"waiting -> walking: timer", "timer at walking"}));
   CHECK(has(*read_file(out + "/junit.xml"), "<failure type=\"planted.is_well\""));
-  CHECK(has(*read_file(folder.at("summary.md")), "| planted.is_well | "));
+  CHECK(has(*read_file(folder.at("summary.md")), "\n# failed: planted.is_well is violated in "));
   // The report has the failure, the diagram and the command once each, and the command does what it says.
   for (const std::string& part :
        {std::string("failure: planted.is_well"), out + "/" + group.at("diagram").get<std::string>(),

@@ -339,7 +339,7 @@ TEST_CASE("each suite of junit.xml has the time that its seeds took") {
   report.scenarios.push_back(report.scenarios.front());
   report.wall_ns = 8'000'000'000;
   const auto times = [&] {
-    const XmlElement root = XmlReader(junit_of({&report, 1}, "")).read();
+    const XmlElement root = XmlReader(junit_of("fuzz", {&report, 1}, "")).read();
     return root.children.at(0).at("time") + " " + root.children.at(1).at("time");
   };
   report.scenarios[0].events = 6'999'999;
@@ -360,7 +360,7 @@ TEST_CASE(
   crash.outcome = sim::RunOutcome::crash;
   crash.failure = Failure{"crash", {"signal 11 (segmentation fault)"}, 0, 0, "", "signal 11\nlast words"};
   report.add(crash);
-  const XmlElement root = XmlReader(junit_of({&report, 1}, "2026-01-31T12:00:00")).read();
+  const XmlElement root = XmlReader(junit_of("fuzz", {&report, 1}, "2026-01-31T12:00:00")).read();
   CHECK(root.name == "testsuites");
   REQUIRE(root.children.size() == 1);
   const XmlElement& suite = root.children.front();
@@ -377,7 +377,7 @@ TEST_CASE(
   for (const XmlElement& each : suite.children) {
     if (each.name != "testcase") continue;
     ++count["tests"];
-    CHECK(each.at("classname") == "a");
+    CHECK(each.at("classname") == "fuzz.a");
     REQUIRE(each.children.size() <= 1);
     const std::string verdict = each.children.empty() ? "passed" : each.children.front().name;
     verdicts[each.at("name")] = verdict;
@@ -398,7 +398,7 @@ TEST_CASE(
   CHECK(verdicts["fault silent"] == "failure");
   CHECK(verdicts["fault crash"] == "passed");
   for (auto& [id, group] : report.groups) group.known = true;
-  CHECK_FALSE(has(junit_of({&report, 1}, ""), "<error"));
+  CHECK_FALSE(has(junit_of("fuzz", {&report, 1}, ""), "<error"));
 }
 
 TEST_CASE("XML keeps all characters that it has, and what is no UTF-8 does not spoil the file") {

@@ -70,7 +70,7 @@ class BuiltInSystems(Commands):
         for text in (done.stdout, (self.directory / "summary.md").read_text(),
                      (self.directory / "out" / "junit.xml").read_text()):
             self.assertIn("lock.belief_exclusion, because a replica that has missed a grant", text)
-            self.assertNotIn("3 pass", text)
+            self.assertNotIn("passed, 3 seeds", text)
             self.assertNotIn("95%", text)
         self.assertEqual(self.junit("out/junit.xml")["lock.belief_exclusion"], "skipped")
 

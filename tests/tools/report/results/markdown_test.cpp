@@ -23,15 +23,14 @@ TEST_CASE("code may hold backquotes") {
 TEST_CASE("the summary of a campaign escapes user-supplied names") {
   const Folder folder;
   std::string scenario(echo_scenario);
-  scenario.replace(scenario.find("Echo"), 4, R"(<script>|`x`\u001b[31m)");
-  const std::string file = folder.write("a`b.json", scenario);
+  scenario.insert(scenario.rfind('}'), R"(, "variants": {"<script>|`x`\u001b[31m": {}})");
+  folder.write("a`b.json", scenario);
   const std::string summary = folder.at("s.md");
-  const Ran ran = orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "--summary", summary});
+  const Ran ran = orrery({"fuzz", folder.str(), "--seeds", "2", "--jobs", "1", "--summary", summary});
   CHECK(ran.status == 0);
   CHECK(ran.out.find('\x1b') == std::string::npos);
   const std::string text = read_file(summary).value();
-  CHECK(text.find("\n## \\<script\\>\\|\\`x\\` \\[31m\n") != std::string::npos);
-  CHECK(text.find("\n`` " + file + " ``: ") != std::string::npos);
+  CHECK(text.find("/a`b.json#<script>|`x` [31m ``: passed") != std::string::npos);
 }
 
 }  // namespace orrery::tools::markdown_test

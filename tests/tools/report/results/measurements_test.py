@@ -309,7 +309,7 @@ class BadSystemsDoNotLookGood(ScenarioTest):
     def test_a_saved_seed_that_misses_an_expectation_again_is_not_called_fixed(self):
         for key, tests in {"stats": {"service.outage.max": "< 100ms"}, "state": {"n1.term": "> 100"}}.items():
             printed = self.orrery("fuzz", {**RAFT, "expect": {key: tests}}, "--seeds", "2", "--out", key, statuses=(1,))
-            self.assertIn("NOT as expected", printed)
+            self.assertRegex(printed, "(?m)^failed: .*expected .*, got ")
             self.assertNotIn("all properties passed", printed)
             saved, = self.directory.glob(f"{key}/expectation-*.json")
             self.assertNotIn("without its failure", self.orrery("run", None, str(saved), statuses=(1,)))
@@ -343,7 +343,7 @@ class Reports(ScenarioTest):
         self.assertEqual([read["merged.csv"], read["resumed.csv"]], [read["whole.csv"]] * 2)
         self.assertEqual(read["merged.md"], read["whole.md"])
         self.assertRegex(read["whole.md"], r"\| 1s\.\.2s \| passed \| [\d.]+s \|")
-        self.assertLess(len(read["whole.md"].splitlines()), 15)
+        self.assertLess(len(read["whole.md"].splitlines()), 17)
 
     def test_a_campaign_says_which_settings_miss_a_limit(self):
         scenario = {**SWEEP, "expect": {"stats": {"service.outage.max": "< 900ms", "service.outage.mean": "< 9s"}}}
