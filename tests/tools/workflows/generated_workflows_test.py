@@ -83,7 +83,7 @@ class GitHubTest(unittest.TestCase):
         self.new_project(ORRERY, ["run", "../scenarios"])
         (self.checkout / "regressions").mkdir()
         (self.checkout / "regressions/.gitkeep").touch()
-        self.assertIn("faults fired", self.summary_of_job(0, ["junit", "tests"]))
+        self.assertIn("passed", self.summary_of_job(0, ["junit", "tests"]))
 
     def add_ci(self, *scenarios):
         (self.checkout / "my scenarios").mkdir()
@@ -94,15 +94,36 @@ class GitHubTest(unittest.TestCase):
     def test_a_directory_of_scenarios_is_run_and_fuzzed(self):
         self.add_ci("crash-or-not.json", "ring.json")
         self.assertNotRegex((self.checkout / self.SCENARIOS_FILE).read_text(), "privileged|SYS_ADMIN")
-        summary = self.summary_of_job(0, ["junit", "run"], self.SCENARIOS_FILE)
-        self.assertIn("3 results: 3 as expected", summary)
-        self.assertEqual(json.loads((self.uploaded / "report.json").read_text())["seeds_run"], 10)
+        self.summary_of_job(0, ["junit"], self.SCENARIOS_FILE)
+        self.assertEqual(len(ElementTree.parse(self.uploaded / "junit.xml").findall(".//testsuite")), 3)
 
-    def test_scenarios_without_faults_are_only_run(self):
+    def test_a_scenario_that_is_added_later_is_found(self):
         self.add_ci("ring.json")
-        self.summary_of_job(0, ["run"], self.SCENARIOS_FILE)
+        self.summary_of_job(0, ["junit"], self.SCENARIOS_FILE)
         shutil.copy(ROOT / "tests/data/settings/fixed-timeout.json", self.checkout / "my scenarios")
-        self.assertIn("needs a range", self.summary_of_job(4, ["run"], self.SCENARIOS_FILE))
+        self.assertIn("needs a range", self.summary_of_job(4, ["junit"], self.SCENARIOS_FILE))
+
+    def test_the_script_of_an_earlier_release_still_works(self):
+        self.add_ci("crash-or-not.json", "ring.json")
+        shutil.copy(ROOT / "tests/data/settings/ci-6dbf2c02.sh", self.checkout / "my scenarios/ci.sh")
+        self.assertIn("3 results: 3 passed", self.summary_of_job(0, ["junit", "run"], self.SCENARIOS_FILE))
+
+    def test_a_project_in_a_subdirectory_has_its_workflow_at_the_top(self):
+        subprocess.run([ORRERY, "new", "-q", "--project", "sub/tickets", "--one-file"], cwd=self.checkout, check=True)
+        workflow = yaml.safe_load((self.checkout / ".github/workflows/test-tickets.yml").read_text())
+        steps = workflow["jobs"]["test"]["steps"]
+        self.assertEqual({step["working-directory"] for step in steps[1:] if "run" in step}, {"sub/tickets"})
+        self.assertEqual(steps[-1]["with"]["path"], "sub/tickets/orrery-out/")
+
+    def test_a_job_installs_the_version_of_node_that_the_project_names(self):
+        for index, (name, text, release) in enumerate([
+                ("package.json", '{"engines": {"node": ">=18"}}', "latest-v26.x"),
+                ("package.json", '{"engines": {"node": "^24.1.0"}}', "latest-v24.x"),
+                (".nvmrc", "v22.11.0\n", "v22.11.0")]):
+            (self.checkout / name).write_text(text)
+            subprocess.run([ORRERY, "new", "-q", f"shop{index}", "--programs", "n1=node server.ts"], cwd=self.checkout,
+                           check=True)
+            self.assertIn(f"/dist/{release}\n", (self.checkout / f"shop{index}" / self.PROGRAMS_FILE).read_text())
 
     def test_no_workflow_is_overwritten_or_added_without_scenarios(self):
         self.add_ci("ring.json")
@@ -143,7 +164,8 @@ class GitHubTest(unittest.TestCase):
         (self.checkout / "regressions").mkdir()
         shutil.copy(min(self.uploaded.glob("echo.remembers-*.json")), self.checkout / "regressions")
         self.change_scenario(mutants=[])
-        self.assertIn("the failure is still there", self.summary_of_job(1, ["junit", "recheck", "tests"]))
+        summary = self.summary_of_job(1, ["junit", "recheck", "tests"])
+        self.assertRegex(summary, "^<!--.*\n## failed: regression tests\n\n.*the failure is still there")
 
     @slow
     def test_a_one_file_project_uploads_its_failure(self):
@@ -159,7 +181,7 @@ class GitHubTest(unittest.TestCase):
         subprocess.run([ORRERY, "new", "-q", "mine", "-o", "my tests", "--programs", "n1=python3 -m http.server 8000",
                         "--probe", "works=curl -fs http://n1:8000/"], cwd=self.checkout / "app", check=True)
         summary = self.summary_of_job(0, ["junit"], f"app/my tests/{self.PROGRAMS_FILE}", seeds="2")
-        self.assertIn("faults fired", summary)
+        self.assertIn("passed", summary)
         self.assertEqual(json.loads((self.uploaded / "report.json").read_text())["seeds_run"], 2)
 
 

@@ -33,7 +33,7 @@ OURS = sorted(path.name for path in (ROOT / ".github/workflows").iterdir())
 # Template -> the arguments with which orrery writes it, and where it then is.
 TEMPLATES = {
     "tools/cli/templates/programs/ci.yml": ("new mine --programs 'n1=python3 -m http.server 8000'", "mine/ci.yml"),
-    "tools/cli/templates/project/test.yml": ("new --project mine", "mine/.github/workflows/test.yml"),
+    "tools/cli/templates/project/test.yml": ("new --project mine", ".github/workflows/test-mine.yml"),
     "tools/teach/labs/kit/lecturers/classroom.yml": ("lab new hashing --for lecturers -o lab", "lab/classroom.yml"),
 }
 PROGRAMS, PROJECT, CLASSROOM = TEMPLATES

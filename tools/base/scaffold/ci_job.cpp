@@ -58,9 +58,10 @@ Marks marks_of(const CiJob& job) {
   installed.insert({"ca-certificates", "curl", "fonts-liberation", "graphviz"});
   std::vector<std::string> commands{"tar -xzf /tmp/orrery.tar.gz -C /usr/local --strip-components=1"};
   commands.insert(commands.end(), job.commands.begin(), job.commands.end());
-  std::vector<std::string> fuzzed;
-  fuzzed.reserve(job.fuzzed.size());
-  for (const std::string& target : job.fuzzed) fuzzed.push_back(shell_path(target));
+  const auto saved = [&](const char* name) {
+    return shell_path(
+        (std::filesystem::path(job.folder) / (job.saved_prefix + name)).lexically_normal().generic_string());
+  };
   return {{"NAME", job.name},
           {"FOLDER", shell_path(job.folder)},
           {"WHERE", trace::line_of(where)},
@@ -75,10 +76,11 @@ Marks marks_of(const CiJob& job) {
           {"FOUND", from_top("orrery-out/")},
           {"JUNIT", from_top("orrery-out/*.xml")},
           {"PROGRAM", "orrery"},
-          {"SCENARIO", fmt::format("{}", fmt::join(fuzzed, " \\\n  "))},
-          {"REGRESSIONS", shell_path(job.regressions)},
+          {"TARGET", shell_path(job.target)},
+          {"KNOWN", saved("known")},
+          {"REGRESSIONS", saved("regressions")},
           {"SEEDS", "200"},
-          {"TESTS", job.tests}};
+          {"TESTS", ""}};
 }
 
 }  // namespace orrery::tools

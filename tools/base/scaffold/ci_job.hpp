@@ -15,9 +15,8 @@ struct CiJob {
   std::string name;
   std::filesystem::path here;  ///< the job's working directory; absolute
   std::string folder;          ///< that of ci.sh and gitlab-ci.yml, relative to `here`
-  std::vector<std::string> fuzzed{};
-  std::string regressions{};
-  std::string tests{};  ///< shell commands that follow the fuzzing
+  std::string target{};        ///< what is fuzzed, relative to `here`
+  std::string saved_prefix{};  ///< of the directories `known` and `regressions` in `folder`
   bool runs_binaries = false;
   std::set<std::string> packages{};     ///< besides those that Orrery needs
   std::vector<std::string> commands{};  ///< that follow the installation

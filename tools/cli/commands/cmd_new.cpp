@@ -110,9 +110,13 @@ int new_project(Console& console, const NewOptions& options) {
   for (fs::directory_iterator it(options.project, failed), end; !failed && it != end; it.increment(failed))
     if (it->path().filename() != ".git")
       throw BadInput(fmt::format("{}: expected a new or empty directory", options.project));
-  write_files(options.project,
-              options.one_file ? one_file_project(system, options.git) : project_files(system, options.git));
+  const fs::path directory = (fs::weakly_canonical(fs::absolute(options.project)) / "").parent_path();
+  write_files(options.project, options.one_file ? one_file_project(system, directory, options.git)
+                                                : project_files(system, directory, options.git));
   if (console.verbosity < 0) return as_expected;
+  if (const fs::path workflow = project_workflow(directory); *workflow.lexically_relative(directory).begin() == "..")
+    console.err << fmt::format("wrote {}; on GitLab, include the project's .gitlab-ci.yml in that of the repository\n",
+                               shell_path(workflow.lexically_proximate(fs::current_path()).string()));
   console.err << fmt::format("wrote {0}; next: cd {0} && meson setup build && meson test -C build{1}\n",
                              shell_path(options.project), options.one_file ? " -v" : "");
   if (options.git.empty()) console.err << "it needs the library of Orrery's Debian package, or else --git\n";

@@ -30,5 +30,4 @@ embedded_source = custom_target('embedded.cpp', output: 'embedded.cpp', depfile:
     'project/one_file/test.cpp',
     'project/orrery.wrap',
     'project/test.yml',
-    'scenarios/run.sh.in',
   ))

@@ -13,6 +13,7 @@
 #include "sim/scenario/schema.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/input/files.hpp"
+#include "tools/base/scaffold/ci_job.hpp"
 #include "tools/base/scaffold/embedded.hpp"
 #include "tools/base/scaffold/filled_template.hpp"
 
@@ -94,10 +95,13 @@ void check_name(const std::string& name) {
                     name));
 }
 
-std::vector<NewFile> with_common_files(std::vector<NewFile> files, const std::string& orrery_git) {
+std::vector<NewFile> with_common_files(std::vector<NewFile> files, const fs::path& directory,
+                                       const std::string& orrery_git) {
+  const Marks marks = marks_of({.name = project_workflow(directory).stem(), .here = directory, .folder = "."});
   files.push_back({".gitignore", std::string(template_text("project/gitignore"))});
-  files.push_back({".github/workflows/test.yml", std::string(template_text("project/test.yml"))});
-  files.push_back({".gitlab-ci.yml", std::string(template_text("project/gitlab-ci.yml"))});
+  files.push_back(
+      {project_workflow(directory).lexically_relative(directory), filled_template("project/test.yml", marks)});
+  files.push_back({".gitlab-ci.yml", filled_template("project/gitlab-ci.yml", marks)});
   if (!orrery_git.empty())
     files.push_back({"subprojects/orrery.wrap", filled_template("project/orrery.wrap", {{"ORRERY", orrery_git}})});
   return files;
@@ -117,7 +121,14 @@ std::string system_name_of(const std::string& folder) {
   return name;
 }
 
-std::vector<NewFile> project_files(const std::string& system, const std::string& orrery_git) {
+fs::path project_workflow(const fs::path& directory) {
+  const fs::path repository = repository_of(directory);
+  return repository / ".github/workflows" /
+         (repository == directory ? "test.yml" : fmt::format("test-{}.yml", system_name_of(directory)));
+}
+
+std::vector<NewFile> project_files(const std::string& system, const fs::path& directory,
+                                   const std::string& orrery_git) {
   std::vector<NewFile> files;
   const auto add = [&](const std::string& path, const std::string& text) {
     files.push_back({renamed(path, system), renamed(text, system)});
@@ -134,23 +145,28 @@ std::vector<NewFile> project_files(const std::string& system, const std::string&
        {"chaos.json", "scenarios/chaos.json"}}};
   for (const auto& [from, to] : others) add(std::string(to), std::string(template_text(from)));
   files.push_back({"ci.sh", filled_template("ci.sh.in", {{"PROGRAM", "build/" + system},
-                                                         {"SCENARIO", "scenarios/chaos.json"},
+                                                         {"TARGET", "scenarios"},
+                                                         {"KNOWN", "known"},
                                                          {"REGRESSIONS", "regressions"},
                                                          {"SEEDS", "10000"},
                                                          {"TESTS",
                                                           R"(
-require_own "$out/tests.xml"
-within 10 meson test -C build --print-errorlogs
+if [ -s "$out/tests.xml" ] && ! grep -qxF "$mark" "$out/tests.xml"; then
+  printf '%s: already exists and was not changed; expected a file that this script wrote\n' "$out/tests.xml" >&2
+  exit 2
+fi
+also tests meson test -C build --print-errorlogs
 cp build/meson-logs/testlog.junit.xml "$out/tests.xml" && printf '\n%s\n' "$mark" >>"$out/tests.xml"
 )"}})});
-  return with_common_files(std::move(files), orrery_git);
+  return with_common_files(std::move(files), directory, orrery_git);
 }
 
-std::vector<NewFile> one_file_project(const std::string& name, const std::string& orrery_git) {
+std::vector<NewFile> one_file_project(const std::string& name, const fs::path& directory,
+                                      const std::string& orrery_git) {
   std::vector<NewFile> files{{"ci.sh", std::string(template_text("project/one_file/ci.sh.in"))}};
   for (const std::string file : {"test.cpp", "main.cpp", "meson.build", "CMakeLists.txt"})
     files.push_back({file, filled_template("project/one_file/" + file, {{"NAME", name}})});
-  return with_common_files(std::move(files), orrery_git);
+  return with_common_files(std::move(files), directory, orrery_git);
 }
 
 std::vector<NewFile> algorithm_files(const std::string& system, const std::string& root) {

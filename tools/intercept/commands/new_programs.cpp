@@ -145,8 +145,7 @@ ServersProject servers_project(const ServersPlace& place, const ProgramNodes& pr
   CiJob job{.name = place.name,
             .here = place.here,
             .folder = place.folder,
-            .fuzzed = {place.folder + "/scenario.json"},
-            .regressions = place.folder + "/regressions",
+            .target = place.folder + "/scenario.json",
             .runs_binaries = true,
             .packages = dependencies.packages,
             .commands = dependencies.commands};

@@ -11,6 +11,8 @@
 #include <fmt/format.h>
 
 #include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
+#include "sim/trace/json_value.hpp"
 #include "tools/base/console/shell_path.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/files.hpp"
@@ -91,6 +93,48 @@ void add_go(const GoVersion& version, Dependencies& dependencies) {
        "tar -xzf /tmp/go.tar.gz -C /usr/local", "ln -s /usr/local/go/bin/go /usr/local/bin/go"});
 }
 
+/// The version of Node.js that a directory asks for, such as `v22.11.0` or `^22`; empty if any recent one will do.
+std::string node_version_in(const fs::path& directory) {
+  const trace::Json package = scenario::guarded_json(read_file(directory / "package.json").value_or(""));
+  const trace::Json::json_pointer engine("/engines/node");
+  const std::array versions{
+      read_file(directory / ".nvmrc").value_or(""), read_file(directory / ".node-version").value_or(""),
+      package.contains(engine) && package[engine].is_string() ? package[engine].get<std::string>() : std::string()};
+  for (const std::string& each : versions) {
+    const std::string version(sim::trimmed(each.substr(0, each.find_first_of("\r\n#"))));
+    const bool has_no_maximum = version.contains('>') && !version.contains('<');
+    if (!has_no_maximum && version.find_first_of("0123456789") != std::string::npos) return version;
+  }
+  return "";
+}
+
+/// The directory of that version under nodejs.org/dist.
+std::string node_release(const std::string& version) {
+  if (version.empty()) return "latest-v26.x";
+  const std::size_t begin = version.find_first_of("0123456789");
+  const std::string_view rest = std::string_view(version).substr(begin);
+  const bool is_exact =
+      version.find_first_not_of("v=0123456789.") == std::string::npos && std::ranges::count(rest, '.') == 2;
+  return is_exact ? fmt::format("v{}", rest)
+                  : fmt::format("latest-v{}.x", rest.substr(0, rest.find_first_not_of("0123456789")));
+}
+
+/// Replaces Debian's Node.js, which is years old, if the job needs one.
+void add_node(const std::set<fs::path>& directories, const fs::path& here, Dependencies& dependencies) {
+  if (dependencies.packages.erase("nodejs") + dependencies.packages.erase("npm") == 0) return;
+  std::string version;
+  for (const fs::path& directory : directories)
+    if (version.empty()) version = node_version_in(here / directory);
+  dependencies.packages.emplace("libatomic1");
+  dependencies.commands.insert(
+      dependencies.commands.begin(),
+      {"node=https://nodejs.org/dist/" + node_release(version),
+       "platform=linux-$(dpkg --print-architecture | sed s/amd64/x64/)",
+       R"sh(file=$(curl -fsSL "$node/SHASUMS256.txt" | grep -o "node-v.*-$platform.tar.gz"))sh",
+       R"sh(curl -fsSL -o /tmp/node.tar.gz "$node/$file")sh",
+       "tar -xzf /tmp/node.tar.gz -C /usr/local --strip-components=1"});
+}
+
 /// The programs that the nodes without an image run, and the modules that they run with `python -m`.
 std::set<std::string> called_programs(const std::vector<ProgramNode>& nodes) {
   std::set<std::string> programs;
@@ -161,6 +205,7 @@ Dependencies dependencies_of(const std::vector<ProgramNode>& nodes, const Progra
     for (const NeededProgram& each : needed_programs(node.command + "\n" + node.ready))
       dependencies.packages.emplace(each.package);
   }
+  add_node(directories, here, dependencies);
   return dependencies;
 }
 

@@ -279,14 +279,15 @@ class Files(OutputsCase):
         environment = {**os.environ, "PATH": f"{self.directory}/bin:{os.environ['PATH']}"}
         for project, flags in (("system", ""), ("test", "--one-file")):
             self.orrery(f"new --project {project}_project {flags}", 0)
-            self.write(f"{project}_project/build/{project}_project", "#!/bin/sh\n").chmod(0o755)
+            self.write(f"{project}_project/build/{project}_project", "#!/bin/sh\nmkdir -p orrery-out\n").chmod(0o755)
             out = self.directory / f"{project}_project/orrery-out"
 
             def run_script():
                 return subprocess.run(["sh", "ci.sh"], cwd=out.parent, env=environment, capture_output=True,
                                       check=False).returncode
             self.assertEqual([run_script(), run_script()], [0, 0])
-            self.assertCountEqual(os.listdir(out), ["summary.md", "tests.xml"])
+            # The summary of a system is written by `fuzz`, which is a stub here.
+            self.assertCountEqual(os.listdir(out), ["summary.md", "tests.xml"] if flags else ["tests.xml"])
             for file in list(out.iterdir()):
                 file.write_text("mine")
                 self.assertEqual((run_script(), file.read_text()), (BAD_INPUT, "mine"))

@@ -231,7 +231,8 @@ TEST_CASE("the CI job installs the application's dependencies and fuzzes") {
       "jobs": {"command": "jobs", "volumes": ["./jobs:/src"]}}})");
   REQUIRE(orrery({"new", "x", "-o", folder.at("x"), "--no-images", "--programs", file}).status == 0);
   const std::string workflow = read_file(folder.at("x/ci.yml")).value();
-  CHECK(has(workflow, " curl fonts-liberation golang-go graphviz nodejs npm python3-pip redis-server\n"));
+  CHECK(has(workflow, " curl fonts-liberation golang-go graphviz libatomic1 python3-pip redis-server\n"));
+  CHECK(has(workflow, "https://nodejs.org/dist/latest-v26.x\n"));
   CHECK(has(workflow, "/api && pip install --break-system-packages -r requirements.txt)\n"));
   CHECK(has(workflow, "/web && npm ci)\n"));
   CHECK(has(workflow, "/jobs && GOBIN=/usr/local/bin go install ./...)\n"));

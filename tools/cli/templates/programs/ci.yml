@@ -1,4 +1,4 @@
-# Runs @FOLDER@/ci.sh. Orrery is unpacked from the URL in the repository variable ORRERY_ARCHIVE.
+# Runs @FOLDER@/ci.sh. Orrery is unpacked from ORRERY_URL below, or else from the repository variable ORRERY_ARCHIVE.
 name: @NAME@
 
 on:
@@ -20,9 +20,11 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends @INSTALLED@
-          curl -fsSL -o /tmp/orrery.tar.gz "${ARCHIVE:?the variable ORRERY_ARCHIVE of this repository is not set}"
+          url=${ORRERY_URL:-$ARCHIVE}
+          curl -fsSL -o /tmp/orrery.tar.gz "${url:?set ORRERY_URL in this workflow, or the variable ORRERY_ARCHIVE, which forks do not get}"
           @GITHUB_COMMANDS@
         env:
+          ORRERY_URL: ""  # of Orrery's Linux archive; pull requests from forks need it, because they get no variables
           ARCHIVE: ${{ vars.ORRERY_ARCHIVE }}
         working-directory: @WHERE@
       - name: Fuzz

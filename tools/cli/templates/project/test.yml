@@ -1,6 +1,6 @@
-# Builds the project and runs ci.sh. Orrery comes from subprojects/orrery.wrap, or from the package at the URL in the
-# repository variable ORRERY_PACKAGE. That package must be built on the release of this job's container.
-name: test
+# Builds the project and runs ci.sh. Orrery comes from subprojects/orrery.wrap, or from the package at ORRERY_URL
+# below or in the repository variable ORRERY_PACKAGE. That package must be built on the release of this job's container.
+name: @NAME@
 
 on:
   push:
@@ -24,8 +24,9 @@ jobs:
       - uses: actions/checkout@v7
       - name: Install Orrery
         run: |
-          needed="Set the repository variable ORRERY_PACKAGE to the URL of the package that Orrery's tools/package builds"
-          needed="$needed on Debian 13, or put Orrery's Git URL in subprojects/orrery.wrap."
+          needed="Set ORRERY_URL in this workflow, or the variable ORRERY_PACKAGE, which forks do not get, to the package"
+          needed="$needed that Orrery's tools/package builds on Debian 13. Or put Orrery's Git URL in subprojects/orrery.wrap."
+          PACKAGE=${ORRERY_URL:-$PACKAGE}
           if [ -n "$PACKAGE" ]; then
             if ! curl -fsSL -o /tmp/orrery.deb "$PACKAGE" || ! apt-get install -y /tmp/orrery.deb; then
               printf '%s\n' "Orrery could not be installed. $needed" >&2
@@ -36,7 +37,9 @@ jobs:
             exit 1
           fi
         env:
+          ORRERY_URL: ""  # pull requests from forks need this or the wrap file, because they get no variables
           PACKAGE: ${{ vars.ORRERY_PACKAGE }}
+        working-directory: @WHERE@
       - uses: actions/cache/restore@v6
         with:
           path: ~/.cache/ccache
@@ -44,6 +47,7 @@ jobs:
           restore-keys: ccache-
       - name: Build
         run: meson setup build && meson compile -C build
+        working-directory: @WHERE@
       # Saved before the tests, so that a failing job fills the cache too.
       - uses: actions/cache/save@v6
         with:
@@ -55,13 +59,15 @@ jobs:
         env:
           ORRERY_SEEDS: ${{ vars.ORRERY_SEEDS }}
           ORRERY_MINUTES: ${{ vars.ORRERY_MINUTES }}
+        working-directory: @WHERE@
       - name: Publish the summary
         if: always()
         run: |
           [ ! -f orrery-out/summary.md ] || cat orrery-out/summary.md >>"$GITHUB_STEP_SUMMARY"
+        working-directory: @WHERE@
       - name: Keep the failures, their diagrams and the JUnit reports
         if: always()
         uses: actions/upload-artifact@v7
         with:
           name: orrery-out
-          path: orrery-out/
+          path: @FOUND@
