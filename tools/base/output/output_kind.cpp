@@ -25,6 +25,7 @@ constexpr auto output_signatures = std::to_array<OutputSignature>({
     {OutputKind::campaign_journal, "", R"("schema":"orrery.journal/)"},
     {OutputKind::campaign_report, "{", R"("schema":"orrery.fuzz/)"},
     {OutputKind::csv, "file,scenario,variant,"},
+    {OutputKind::csv, "\uFEFFfile,scenario,variant,"},
     {OutputKind::diagram, "<?xml", "?><!--WrittenbyOrrery--><!DOCTYPEsvg"},
     {OutputKind::diagram, "<?xml", "?><!--WrittenbyOrrery--><svg"},
     {OutputKind::diagram, "digraph", "//WrittenbyOrrery"},

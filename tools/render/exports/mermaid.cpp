@@ -80,11 +80,15 @@ class MermaidText {
   }
 
   [[nodiscard]] std::string text(const TraceHeader& header) const {
-    const std::string title = escaped(fmt::format("{}{}, seed {}, {}", header.scenario,
-                                                  header.variant.empty() ? "" : " (" + header.variant + ")",
-                                                  header.seed, time_range_text(panel_.window)));
-    std::string out =
-        fmt::format("sequenceDiagram\n  %% {}\n  accTitle: {}\n  title {}\n", tools::output_mark, title, title);
+    const std::string title =
+        fmt::format("{}{}, seed {}, {}", header.scenario, header.variant.empty() ? "" : " (" + header.variant + ")",
+                    header.seed, time_range_text(panel_.window));
+    // Mermaid decodes no escapes in accTitle. Only a line break or a directive would end its text.
+    std::string plain = sim::replaced(title, "%%{", "%% {");
+    std::ranges::replace_if(
+        plain, [](char c) { return static_cast<unsigned char>(c) < 0x20; }, ' ');
+    std::string out = fmt::format("sequenceDiagram\n  %% {}\n  accTitle: {}\n  title {}\n", tools::output_mark, plain,
+                                  escaped(title));
     if (!has_numbers_) out += "  autonumber\n";
     for (Index lane = 0; lane < panel_.lanes.size(); ++lane)
       out += fmt::format("  participant {} as {}\n", id_of(lane), escaped_name(panel_.lanes[lane].name.text));

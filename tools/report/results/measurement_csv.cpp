@@ -83,7 +83,9 @@ std::string csv_of(std::span<const MeasuredRow> rows) {
     }
     add_line(text, cells);
   }
-  return text;
+  // Without a byte order mark, Excel reads the file as Windows-1252.
+  const bool is_ascii = std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  return is_ascii ? text : "\xEF\xBB\xBF" + text;
 }
 
 }  // namespace orrery::tools

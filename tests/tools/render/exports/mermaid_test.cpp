@@ -35,9 +35,9 @@ std::string broken_line(const std::string& text) {
   std::getline(in, line);
   if (line != "sequenceDiagram") return line;
   while (std::getline(in, line)) {
-    if (line == "  %% Written by Orrery") continue;
+    if (line == "  %% Written by Orrery" || line.starts_with("  accTitle: ")) continue;
     std::smatch match;
-    const bool title = line.rfind("  title ", 0) == 0 || line.rfind("  accTitle: ", 0) == 0;
+    const bool title = line.rfind("  title ", 0) == 0;
     if (line == "  rect rgb(237, 231, 246)" || line == "  rect rgb(255, 224, 224)") {
       ++open;
       continue;
@@ -77,6 +77,7 @@ TEST_CASE("small and hostile traces keep the grammar") {
   const std::string text = mermaid(recording_of(tests::hostile_trace()), all_messages);
   CHECK(broken_line(text) == "");
   CHECK(text.find("  title a \"b\"#59; c #35; d #37;#37; e #lt;f#gt; (v#59;w), seed 9") != std::string::npos);
+  CHECK(text.contains("  accTitle: a \"b\"; c # d %% e <f> (v;w), seed 9"));
   CHECK(text.find("participant p0 as #101;nd\n") != std::string::npos);
   CHECK(text.find("  p2->>p0: a#59; b #37;#37; #lt;i#gt;\n") != std::string::npos);
   CHECK(text.find("  p0-xp1: one two (lost)\n") != std::string::npos);
