@@ -80,8 +80,11 @@ struct Plan : WorldSetup {
   /// `seed` is replaced: the questions are then still evaluated and reported, but they cannot fail the run.
   bool questions_optional = false;
   /// The shrinker wrote it. A fix may remove the message, timer or system call that a fault or a step is about. So its
-  /// faults need not fire, and such a step is skipped unless the violation is still expected.
+  /// faults need not fire.
   bool is_minimized = false;
+  /// It only asks whether its failure shows. A step that a fix has made impossible is skipped, unless "expect" names a
+  /// violation.
+  bool is_saved_failure = false;
   Duration duration{};
   Duration calm{};      ///< faults end this long before the end
   Duration overtime{};  ///< the part of `duration` and of `calm` that was added for final checks
@@ -97,6 +100,7 @@ struct Plan : WorldSetup {
   std::vector<Question> questions;
   std::vector<std::string> mutants;
   Expectation expect;
+  std::vector<std::string> saved_violation;  ///< `origin.violates`: checked as if it were expected, but fails the run
   /// Set by scenario::load() if the plan holds values that `seed` picked. run() then refuses any other seed.
   bool is_for_one_seed = false;
   std::optional<Duration> after_recovery{};  ///< the run ends this long after the system has recovered

@@ -31,7 +31,7 @@ void add_written_claims(const Plan& plan, const ScenarioDriver& driver, std::vec
 
 /// A script that outlasts the run must not pass, because its remaining assertions were never evaluated.
 void fail_untaken_step(const Plan& plan, std::size_t steps_done, RunResult& result) {
-  if (plan.is_minimized || result.outcome != RunOutcome::pass || result.cut_short || result.interrupted) return;
+  if (plan.is_saved_failure || result.outcome != RunOutcome::pass || result.cut_short || result.interrupted) return;
   for (std::size_t i = steps_done; i < plan.steps.size(); ++i) {
     const Step& step = plan.steps[i];
     if (step.kind == Step::Kind::run) continue;

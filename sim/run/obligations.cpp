@@ -64,6 +64,15 @@ void waive_the_rest(Remarks& remarks, std::string_view why) {
   }
 }
 
+/// A fix may leave a saved fault without a target, or a property without its situation. A limit still needs samples.
+void waive_coverage(Remarks& remarks) {
+  for (Obligation& each : remarks.obligations) {
+    const bool is_coverage = each.doubt.kind == DoubtKind::unexercised || each.doubt.kind == DoubtKind::no_evidence;
+    if (is_coverage && each.level == ObligationLevel::wanted && topic_of(each.id) != topics::limit)
+      each.level = ObligationLevel::waived;
+  }
+}
+
 }  // namespace
 
 void collect_obligations(const Plan& plan, const World& world, RunResult& result) {
@@ -88,6 +97,8 @@ void collect_obligations(const Plan& plan, const World& world, RunResult& result
                    "the run was stopped early, so the checks at its end were skipped", "leave out --until"}});
   } else if (plan.is_fuzzed() && !plan.expect.violates.empty()) {
     waive_the_rest(remarks, "the scenario only asks for its violation");
+  } else if (plan.is_saved_failure && !plan.is_fuzzed()) {
+    waive_coverage(remarks);
   }
   for (Obligation& each : remarks.obligations) {
     if (each.met > 0) each = {std::move(each.id), each.met, ObligationLevel::waived};

@@ -31,7 +31,7 @@ std::vector<NodeId> nodes_meant(const World& world, const Plan& plan, const Node
 }
 
 bool skips_impossible_steps(const Plan& plan) {
-  return plan.is_minimized && plan.expect.kind != Expectation::Kind::violates;
+  return plan.is_saved_failure && plan.expect.kind != Expectation::Kind::violates;
 }
 
 }  // namespace

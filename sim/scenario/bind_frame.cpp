@@ -113,7 +113,12 @@ void bind_frame(Binding& binding) {
   const JsonValue& root = binding.root;
   sim::Plan& plan = binding.plan;
   check_bystanders(binding);
-  if (const JsonValue* origin = given(root, "origin")) plan.is_minimized = origin->find("actions") != nullptr;
+  if (const JsonValue* origin = given(root, "origin")) {
+    const JsonValue* claim = origin->find("claim");
+    plan.is_minimized = origin->find("actions") != nullptr;
+    plan.is_saved_failure =
+        plan.is_minimized || origin->find("violates") != nullptr || (claim != nullptr && claim->text != "stuck");
+  }
   if (const JsonValue* value = given(root, "name"))
     plan.name = binding.read.text(*value, "a human-readable name").value_or("");
   else

@@ -100,6 +100,24 @@ bool generate_into(JsonValue& root, const System& system, Luck& luck, const Read
   return generate_configuration(root, system, luck, bind, read, obligations);
 }
 
+/// An expected violation decides which properties are checked. So a saved failure is bound as if it expected its own,
+/// and then shows it before any other. Returns whether `root` was changed.
+bool expect_saved_violation(JsonValue& root) {
+  const JsonValue* const origin = given(root, "origin");
+  const JsonValue* const violates = origin != nullptr ? origin->find("violates") : nullptr;
+  if (violates == nullptr) return false;
+  JsonValue expect;
+  if (const JsonValue* const own = given(root, "expect"); own != nullptr && own->text != "pass") {
+    if (!own->is(Kind::object) || own->find("violates") != nullptr || own->find("if") != nullptr) return false;
+    expect = *own;
+  }
+  expect.kind = Kind::object;
+  expect.members.push_back({"violates", violates->place, *violates});
+  root.members.erase("expect");
+  root.members.push_back({"expect", {}, std::move(expect)});
+  return true;
+}
+
 /// One binding of a document, with this luck.
 Bound bind_document(const Document& document, const std::string& file, std::span<const System* const> systems,
                     Luck luck, ErrorList& errors, const LoadOptions& options = {}, SettingsReview* review = nullptr) {
@@ -121,7 +139,12 @@ Bound bind_document(const Document& document, const std::string& file, std::span
     if (options.before_binding) options.before_binding(*result.system);
     std::vector<Obligation> generated;
     if (!generate_into(own.root, *result.system, luck, read, generated)) return {};
+    const bool has_saved_violation = expect_saved_violation(own.root);
     sim::Plan plan = bind_plan(own.root, own, file, *result.system, luck, read, review);
+    if (has_saved_violation) {
+      plan.saved_violation = std::exchange(plan.expect.violates, {});
+      plan.expect.kind = sim::Expectation::Kind::pass;
+    }
     std::ranges::move(generated, std::back_inserter(plan.left_out));
     if (errors.errors().size() == before) {
       plan.unsuitable_settings = unsuitable_settings(plan, document.root);

@@ -167,7 +167,7 @@ def seeded_bug_is_found(workspace, user):
     (failure,) = report["failures"]
     print(f"  seed {failure['seed']} violates {failure['claim']}", flush=True)
     (saved,) = (workspace.directory / project / "out").glob("programs*.json")
-    assert "duplicate orders: order-" in workspace.orrery("run", str(saved), user=user)
+    assert "duplicate orders: order-" in workspace.orrery("run", str(saved), user=user, status=1)
     for name in SHOP_IMAGES:
         image = images_build.image_of(name, workspace.arguments.images.resolve())
         assert image.id in saved.read_text(), f"the saved failure lacks the digest of {name}"

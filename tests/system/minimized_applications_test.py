@@ -6,6 +6,7 @@ Usage: minimized_applications_test.py ORRERY [APPLICATION...]
 import functools
 import json
 import pathlib
+import subprocess
 import sys
 import tempfile
 
@@ -24,11 +25,11 @@ def check_minimized(path: pathlib.Path) -> None:
     with tempfile.TemporaryDirectory() as directory:
         small = pathlib.Path(directory) / "small.json"
         succeed("shrink", f"{path}#buggy", "--set", "runs=50", "--jobs", "1", "-o", str(small))
-        succeed("run", str(small))
+        assert subprocess.run([ORRERY, "run", small], cwd=ROOT, capture_output=True, check=False).returncode == 1
         minimized = json.loads(small.read_text(encoding="utf-8"))
         print(path.stem, minimized["origin"]["actions"], minimized["origin"]["events"])
         small.write_text(json.dumps({**minimized, "variants": {"fixed": scenario["variants"]["fixed"]}}))
-        succeed("run", f"{small}#fixed", "--expect", "pass")
+        succeed("run", f"{small}#fixed")
 
 
 if __name__ == "__main__":

@@ -56,12 +56,13 @@ def size_of(orrery: str, path: Path) -> tuple[int, int, int]:
     if scenario.get("pace") != "steps":
         steps += sum((each.get("k"), each.get("phase")) in {("op", "invoke"), ("fault", "start")}
                      for each in records if each.get("verb") != "op")
-    seeds = report_of(orrery, "fuzz", str(path), "--seeds", f"1001..{1000 + SEEDS}", "--jobs", "1")
-    return steps, events, seeds["results"][0].get("shown", {}).get("seeds", 0)
+    seeds = report_of(orrery, "fuzz", str(path), "--seeds", f"1001..{1000 + SEEDS}", "--jobs", "1", "--no-baseline")
+    failed = sum(each["claim"] == scenario["origin"].get("claim", "crash") for each in seeds["failures"])
+    return steps, events, failed
 
 
 def passes_when_fixed(orrery: str, path: Path) -> bool:
-    command = [orrery, "run", str(path), "--set", "mutants=[]", "--expect", "pass"]
+    command = [orrery, "run", str(path), "--set", "mutants=[]"]
     return subprocess.run(command, capture_output=True, check=False).returncode == 0
 
 

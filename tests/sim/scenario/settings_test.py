@@ -38,6 +38,43 @@ class Commands(unittest.TestCase):
         return json.loads(self.call("run", *arguments, "--json", status=status).stdout)["results"][0]
 
 
+class SavedFailures(Commands):
+    RAFT = {"name": "x", "duration": "1s", "system": {"kind": "raft", "nodes": 3}}
+
+    def test_one_fails_until_its_bug_is_fixed(self):
+        self.write({**self.RAFT, "mutants": ["raft.vote_not_durable"]})
+        self.call("fuzz", "s.json", "--seeds", "42..42", "--no-shrink", "--out", "out", status=1)
+        saved, = (self.directory / "out").glob("raft.*.json")
+        scenario = json.loads(saved.read_text())
+        self.assertNotIn("expect", scenario)
+        result = self.result(str(saved), "--junit", "r.xml", status=1)
+        self.assertEqual(result["violations"][0]["claim"], scenario["origin"]["violates"])
+        self.assertIn("<failure", (self.directory / "r.xml").read_text())
+        idle = json.dumps({"when": "n1.term > 99", "crash": "n1", "for": "1ms"})
+        self.call("run", str(saved), "--set", "mutants=[]", "--fault", idle)
+
+    def test_recheck_takes_the_settings_of_the_original(self):
+        scenario = {**self.RAFT, "check": ["raft", {"id": "patient", "never": "count(leader) > 0"}]}
+        self.write(scenario)
+        self.call("fuzz", "s.json", "--seeds", "1", "--no-shrink", "--out", "out", status=1)
+        saved, = (self.directory / "out").glob("patient-*.json")
+        saved.with_suffix(".manifest").unlink()
+        self.assertRegex(self.call("recheck", str(saved), status=1).stdout, "^failed: ")
+        self.write({**scenario, "system": {**scenario["system"], "election_timeout": "5s..6s"}})
+        ran = subprocess.run([pathlib.Path(sys.argv[1]).resolve(), "recheck", saved, "--seeds", "1", "--json"],
+                             cwd=self.directory, capture_output=True, check=False)
+        stages = json.loads(ran.stdout)["results"][0]["stages"]
+        self.assertEqual([each["passed"] for each in stages], [1, 120, 1])
+
+    def test_a_skipped_scenario_is_undecided(self):
+        self.write(self.RAFT)
+        self.write({**self.RAFT, "system": {"kind": "programs", "needs": {"no-such-tool": "tools"}}}, "t.json")
+        report = json.loads(self.call("run", ".", "--json", "--junit", "r.xml", status=4).stdout)
+        self.assertEqual((report["verdict"], report["summary"]["skipped"]), ("undecided", 1))
+        self.assertIn("no-such-tool", report["skipped"][0]["reason"])
+        self.assertRegex((self.directory / "r.xml").read_text(), "<error.*no-such-tool")
+
+
 class WithoutEffect(Commands):
     @components
     def test_a_setting_without_effect_is_noted_and_refused_if_strict(self):
@@ -143,7 +180,7 @@ class Generator(Commands):
         self.call("fuzz", "generated:raft", "--mutant", "raft.no_uptodate_check", "--max-failures", "1", "--jobs", "1",
                   "--out", "out", "--shrink-time", "20s", status=1)
         saved, = (self.directory / "out").glob("raft.*.json")
-        self.call("run", str(saved))
+        self.call("run", str(saved), status=1)
         scenario = json.loads(saved.read_text())
         self.assertNotIn("generate", scenario)
         self.assertLessEqual(len(scenario["system"]), 4, scenario["system"])

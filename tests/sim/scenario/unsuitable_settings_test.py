@@ -200,7 +200,7 @@ class LockJobs(Commands):
         self.call("fuzz", "lock-think.json", *changes({**self.JOB, "faults": faults, "recovery": "5s"}), "--jobs=1",
                   "--mutant=lock.release_without_compare", "--max-failures=1", "--out=out", status=1)
         [saved] = (self.directory / "out").glob("lock.*.json")
-        self.call("run", saved)
+        self.call("run", saved, status=1)
 
 
 class SampleOfKeys(Commands):

@@ -177,6 +177,8 @@ TEST_CASE_FIXTURE(PowerCut, "a mutant whose property no target checks is reporte
   const std::string unchecked = folder.write("unchecked.json", scenario.dump());
   const Ran alone = orrery({"mutants", unchecked, "--seeds", "1", "--strategy", "random"});
   CHECK(has(alone.err, "warning: skipping echo.answer_before_durable: no target checks echo.remembers"));
+  CHECK(has(alone.out, "0 of 1 mutant found; 1 skipped"));
+  CHECK(alone.status == 4);
   const Ran both = orrery({"mutants", unchecked, file, "--seeds", "1", "--strategy", "random", "--no-shrink"});
   CHECK_FALSE(has(both.err, "skipping"));
 }

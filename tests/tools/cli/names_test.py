@@ -88,8 +88,7 @@ class NamesTest(unittest.TestCase):
             log.write_bytes(b"")
             self.call("dash", "-c", script, PATH=f"{self.here}/bin:{os.environ['PATH']}", ARGUMENTS=str(log))
             words = log.read_bytes().decode().split("\0")
-            for command, expected in (("fuzz", f"{directory}/{file}#{variant}"), ("run", directory),
-                                      ("recheck", f"{directory}/_regressions")):
+            for command, expected in (("fuzz", directory), ("recheck", f"{directory}/_regressions")):
                 operand = words[words.index(command) + 1]
                 self.assertEqual(operand.removeprefix("./"), expected)
                 self.assertFalse(operand.startswith("-"), operand)
@@ -104,7 +103,7 @@ class NamesTest(unittest.TestCase):
         text = self.call(ORRERY, "fuzz", f"./{path}#{variant}", "--seeds", "1", "--jobs", "1",
                          "--no-shrink", f"--out={directory}.out", status=1)
         [command] = re.findall(r"^ +replay +(.*)$", text, re.MULTILINE)
-        [(saved, _, _)] = self.selected_by(command, 0)
+        [(saved, _, _)] = self.selected_by(command, 1)
         self.assertEqual(os.path.dirname(saved), f"{directory}.out")
         original = json.loads((self.here / saved).read_text())["origin"]["original"]
         self.assertEqual((original["file"], original["variant"]), (f"./{path}", variant))

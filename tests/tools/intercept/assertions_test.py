@@ -181,12 +181,11 @@ class Failures(ScenarioRuns):
         script.write_text(printed("always", "a", holds=False))
         self.write({**node("true"), "final": {"audit": "sh {cwd}/audit.sh"}})
         kept = "out/" + self.fuzz("1..1", status=1)[1]["groups"][0]["file"]
-        self.call("run", kept, status=0)
-        self.call("run", kept, "--expect", "pass", status=1)
+        self.call("run", kept, status=1)
         script.write_text("sleep 1000")
-        self.assertIn("programs.jobs_finish", self.call("run", kept, "--expect", "pass", status=1))
+        self.assertIn("programs.jobs_finish", self.call("run", kept, status=1))
         script.write_text(printed("always", "a", holds=True))
-        self.call("run", kept, "--expect", "pass", status=0)
+        self.call("run", kept, status=0)
 
     def test_evidence_of_a_pattern_is_the_line(self) -> None:
         violation = self.violates(

@@ -132,7 +132,7 @@ class Configuration(ImageRuns):
         self.assertIn("fetch.py etcd=3.5", self.refuses({"image": "etcd=3.5", "nodes": {"n1": "etcd"}}))
         (self.directory / "s.json").rename(self.directory / "etcd.json")
         self.write({"nodes": {"n1": "sleep 1000"}})
-        self.assertRegex(self.call("run", ".", status=0), "etcd.json: skipped: .*fetch.py etcd=3.5")
+        self.assertRegex(self.call("run", ".", status=4), "etcd.json: skipped: .*fetch.py etcd=3.5")
 
     def test_a_saved_failure_records_the_digest(self) -> None:
         self.write({"images": {"n1": self.image(Cmd=["false"])}})
@@ -141,7 +141,7 @@ class Configuration(ImageRuns):
         self.assertRegex(json.loads(saved.read_text())["origin"]["programs"][0],
                          "^image image.tar: sha256:[0-9a-f]{64}$")
         self.image(Cmd=["false", "other"])
-        self.assertIn("image image.tar was sha256:", self.call("run", str(saved), status=0))
+        self.assertIn("image image.tar was sha256:", self.call("run", str(saved), status=1))
 
     def test_a_shell_opens_in_the_image_also_after_its_command_has_ended(self) -> None:
         self.write({"images": {"n1": self.image(Cmd=["sh", "-c", "echo kept > /file; sleep 2"])}}, check=[])

@@ -28,8 +28,8 @@ class FixedPrograms(ScenarioRuns):
     def minimized(self, *arguments: str) -> dict:
         """Minimizes the first seed that fails, and runs the result with and without the bug."""
         self.call("shrink", "s.json", "--set", "runs=30", "-o", "small.json", "--jobs", "1", *arguments, status=0)
-        self.call("run", "small.json", status=0)
-        self.call("run", "small.json", "--expect", "pass", *FIXED, status=0)
+        self.call("run", "small.json", status=1)
+        self.call("run", "small.json", *FIXED, status=0)
         return json.loads((self.directory / "small.json").read_text())
 
     @slow

@@ -64,7 +64,7 @@ class Minimizing(ScenarioRuns):
     def shrink(self, *arguments: str) -> tuple[dict, dict]:
         """The report and the minimized scenario."""
         printed = self.call("shrink", "s.json", "-o", "small.json", "--json", *arguments, status=0)
-        self.call("run", "small.json", status=0)
+        self.call("run", "small.json", status=1)
         return json.JSONDecoder().raw_decode(printed)[0], json.loads((self.directory / "small.json").read_text())
 
     @slow

@@ -177,7 +177,7 @@ class Scenarios(ImageRuns):
         self.fuzz("1..1", "--jobs", "1", status=1)
         saved = next((self.directory / "out").glob("resolves*.json"))
         self.assertNotIn('"dns_slow"', saved.read_text())
-        self.call("run", str(saved), "--verify-determinism", "--diagram", "s.svg", status=0)
+        self.call("run", str(saved), "--verify-determinism", "--diagram", "s.svg", status=1)
         self.assertIn("DNS lookups fail on n3", (self.directory / "s.svg").read_text())
 
     def test_faults_that_cannot_work_are_refused(self) -> None:

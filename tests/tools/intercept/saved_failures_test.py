@@ -57,9 +57,9 @@ class SavedFailures(ScenarioRuns):
     @slow
     def test_a_replay_says_what_has_changed(self):
         self.save()
-        self.assertIn("the same run", self.call("run", "saved.json", status=0))
+        self.assertIn("the same run", self.call("run", "saved.json", status=1))
         self.edit("once.py", "import time", "import time; print('starting')")
-        replay = self.report("run", "saved.json", status=0)["results"][0]["replay"]
+        replay = self.report("run", "saved.json", status=1)["results"][0]["replay"]
         self.assertEqual((replay["result"], replay["changed"]), ("same_failure", ["once.py has changed"]))
         self.edit("once.py", '"x"', '"w"')
         (self.directory / "saved.manifest").unlink()
@@ -75,7 +75,7 @@ class SavedFailures(ScenarioRuns):
         self.edit("once.py", "sleep(0.01)", "sleep(0.65)")
         self.call("run", "saved.json", "--expect", "pass", status=0)
         (result,) = self.report("recheck", "saved.json", "--junit", "r.xml", status=1)["results"]
-        self.assertIn("the same run", self.call("run", result["fresh_file"], status=0))
+        self.assertIn("the same run", self.call("run", result["fresh_file"], status=1))
         self.assertEqual(len(xml.etree.ElementTree.parse(self.directory / "r.xml").findall(".//failure")), 1)
         self.assertNotIn("can be removed", self.call("fuzz", "changed-module.json", "--seeds", "1..3", "--known",
                                                      "out", "--set", LATE_CRASH, status=0))
@@ -164,7 +164,9 @@ class SavedFailures(ScenarioRuns):
         self.directory = self.directory.parent
         without_programs = ["unshare", "-m" if os.geteuid() == 0 else "-Urm", "sh", "-c",
                             'mount -t tmpfs none /usr/bin && exec "$0" run a.pack', self.orrery]
-        self.assertIn("the same run", subprocess.check_output(without_programs, cwd=self.directory, text=True))
+        replayed = subprocess.run(without_programs, cwd=self.directory, text=True, stdout=subprocess.PIPE, check=False)
+        self.assertEqual(replayed.returncode, 1)
+        self.assertIn("the same run", replayed.stdout)
         whole = (self.directory / "a.pack").read_bytes()
         changed = gzip.compress(gzip.decompress(whole).replace(b"KEY=1", b"KEY=2"), 1)
         for damaged in (b"", b"{}", whole[:len(whole) // 2], changed):

@@ -94,7 +94,7 @@ class SyscallFaults(ScenarioRuns):
         self.write(python(RACE), duration="4s", faults=[pauses], budget="none")
         self.fuzz("1..3", "--jobs", "1", "--no-shrink", status=1)
         saved = next((self.directory / "out").glob("programs*.json"))
-        self.call("run", str(saved), "--verify-determinism", "--log", "s.log", status=0)
+        self.call("run", str(saved), "--verify-determinism", "--log", "s.log", status=1)
         self.assertNotEqual(self.times("write of snapshot"), [])
 
     def test_bad_values_are_refused(self) -> None:

@@ -129,7 +129,7 @@ print("saw", ask(busy), ask(probed), ask(connect()), ask(idle))
         self.assertIn("a request waits on a dropped connection", text)
         saved = next((self.directory / "out").glob("programs*.json"))
         self.assertNotIn('"tcp_truncate"', saved.read_text())
-        self.call("run", str(saved), "--verify-determinism", "--diagram", "s.svg", status=0)
+        self.call("run", str(saved), "--verify-determinism", "--diagram", "s.svg", status=1)
         for text in ("idle connections are dropped at s", "a connection with d: dropped as idle"):
             self.assertIn(text, (self.directory / "s.svg").read_text())
 

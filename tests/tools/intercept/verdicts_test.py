@@ -152,7 +152,7 @@ class Campaigns(ScenarioRuns):
         text, report = self.fuzz("50", "--no-shrink", status=1)
         self.assertIn("fails even without faults", text)
         self.assertEqual((report["seeds_run"], report["results"][0]["faults"]), (1, []))
-        self.call("run", "out", status=0)
+        self.call("run", "out", status=1)
         self.assertEqual(self.fuzz("2", "--no-shrink", "--no-baseline", status=1)[1]["seeds_run"], 2)
 
     def test_fault_times_can_count_from_the_setup(self) -> None:
@@ -180,7 +180,7 @@ class Campaigns(ScenarioRuns):
 
     def test_a_killed_campaign_keeps_its_failure(self) -> None:
         self.stopped_after_a_failure(signal.SIGKILL)
-        self.assertIn("violation, as expected", self.call("run", "out", status=0))
+        self.assertIn(" is violated", self.call("run", "out", status=1))
 
     def test_an_interruption_is_an_error_in_junit(self) -> None:
         self.stopped_after_a_failure(signal.SIGTERM)

@@ -143,8 +143,7 @@ void add_overrides(Arguments& command, Overrides& into) {
 
 void add_changes(Arguments& command, Overrides& into) {
   command.repeatable("--set PATH=VALUE", into.set, "override a setting of the scenario; repeatable");
-  command.shorthand("--expect", into.set, "expect=", {"pass", "any"},
-                    "expect this outcome instead of the scenario's; `pass` makes a saved failure a regression test");
+  command.shorthand("--expect", into.set, "expect=", {"pass", "any"}, "expect this outcome instead of the scenario's");
   command.shorthand(
       "--strict", into.set, "strict=true",
       R"(as "strict": true in the scenario: a command that checks runs exits with status 4 if undecided)");
@@ -209,7 +208,8 @@ void require_system(const Console& console, std::string_view name) {
     if (system->name == name) require_built(missing_components(*system));
 }
 
-std::vector<Target> targets_of(const std::vector<std::string>& arguments, const Console& console, std::ostream& notes) {
+std::vector<Target> targets_of(const std::vector<std::string>& arguments, const Console& console, std::ostream& notes,
+                               std::vector<PassedOver>* skipped) {
   if (arguments.empty() && !console.default_target.empty()) return {{console.default_target, {}}};
   std::vector<PassedOver> passed_over;
   std::vector<std::string> native_systems;
@@ -224,6 +224,7 @@ std::vector<Target> targets_of(const std::vector<std::string>& arguments, const 
     if (console.verbosity > 0 && each.why.empty()) notes << fmt::format("{}: skipped: not a scenario\n", each.file);
     if (console.verbosity >= 0 && !each.why.empty())
       notes << fmt::format("note: {}: skipped: {}\n", each.file, each.why);
+    if (skipped != nullptr && !each.why.empty()) skipped->push_back(each);
   }
   return targets;
 }
@@ -270,12 +271,13 @@ std::vector<scenario::Scenario> load_target(const Target& target, const Override
   return scenarios;
 }
 
-std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console) {
+std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console,
+                                         std::vector<PassedOver>* skipped) {
   std::vector<scenario::Scenario> all;
   std::vector<std::string> errors;
   ComponentNames missing;  // of all targets, so that they are built in parallel
   std::ostringstream notes;
-  for (const Target& target : targets_of(selection.targets, console, notes)) {
+  for (const Target& target : targets_of(selection.targets, console, notes, skipped)) {
     try {
       std::vector<scenario::Scenario> found = load_target(target, selection.overrides, console);
       prepare_programs(target, found, selection.keyword, console);
@@ -299,6 +301,8 @@ std::vector<scenario::Scenario> load_all(const Selection& selection, Console& co
     return names_point ? !is_point(each) : !mentions(each.plan, selection.keyword);
   });
   if (all.empty()) throw BadInput(fmt::format("nothing selected: no scenario matches \"{}\"", selection.keyword));
+  if (skipped != nullptr)
+    std::erase_if(*skipped, [&](const PassedOver& each) { return !each.file.contains(selection.keyword); });
   return all;
 }
 

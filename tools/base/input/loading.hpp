@@ -62,7 +62,7 @@ void require_system(const Console& console, std::string_view name);
 /// find_targets(), which also writes a line to `notes` for each skipped file, depending on the verbosity. Print those
 /// after loading, because that may start the command again (not_built.hpp).
 [[nodiscard]] std::vector<Target> targets_of(const std::vector<std::string>& arguments, const Console& console,
-                                             std::ostream& notes);
+                                             std::ostream& notes, std::vector<PassedOver>* skipped = nullptr);
 
 /// The scenarios of one file: one for each variant and sweep point, or just those of the target's variant. With an
 /// override of the seed their plans are of that seed alone. Throws BadInput or scenario::BadScenario.
@@ -78,7 +78,9 @@ using TargetLoader = std::function<std::vector<scenario::Scenario>(const Target&
 [[nodiscard]] std::vector<scenario::Scenario> load_saved_failures(Selection selection, Console& console);
 
 /// The scenarios of all targets, in order. Throws BadInput with the errors of every file, or when nothing is selected.
-[[nodiscard]] std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console);
+/// `skipped` gets the selected scenarios of directories that cannot run here.
+[[nodiscard]] std::vector<scenario::Scenario> load_all(const Selection& selection, Console& console,
+                                                       std::vector<PassedOver>* skipped = nullptr);
 
 /// The only scenario, which is run once. Throws BadInput that begins with `who_needs` and lists what there is to choose
 /// from.

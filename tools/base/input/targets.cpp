@@ -170,7 +170,7 @@ std::vector<std::string> scenarios_in(const std::string& folder, bool with_bases
   }
   for (std::string& path : files_in(folder, other_endings)) {
     const std::string text = read_plain(located(path)).text;
-    if (text.contains("system") && text.contains("duration"))
+    if (!is_base(path) && text.contains("system") && text.contains("duration"))
       pass_over({std::move(path), "a scenario must be a JSON file whose name ends in .json"});
   }
   if (files.empty())

@@ -37,6 +37,7 @@
 #include "tools/engine/executor/worker_pool.hpp"
 #include "tools/engine/verdict/record.hpp"
 #include "tools/engine/verdict/record_json.hpp"
+#include "tools/engine/verdict/tally.hpp"
 #include "tools/report/results/mutant_report.hpp"
 #include "tools/report/results/mutant_score.hpp"
 #include "tools/report/results/report_json.hpp"
@@ -134,8 +135,14 @@ const System* system_named(const Console& console, std::string_view name) {
   return nullptr;
 }
 
+/// What the command was asked to test, and cannot.
+struct Untested {
+  std::vector<PassedOver> files;
+  std::vector<std::string> mutants;
+};
+
 /// What the arguments mean: systems, families and topics by name, else files and folders.
-std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
+std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console, Untested& skipped) {
   const std::map<std::string, std::vector<std::string>> chaos = chaos_files();
   const auto belongs = [&](const System& system, const std::string& name) {
     if (system.name == name) return true;
@@ -177,7 +184,7 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console) {
   std::vector<Hunt> hunts;
   for (const System* system : chosen)
     hunts.push_back({targets_of(chaos.at(system->name), console, console.err), system});
-  if (!others.empty()) hunts.push_back({targets_of(others, console, console.err), nullptr});
+  if (!others.empty()) hunts.push_back({targets_of(others, console, console.err, &skipped.files), nullptr});
   return hunts;
 }
 
@@ -220,8 +227,8 @@ struct Swarm {
   std::vector<const MutantSpec*> mutants;
 };
 
-/// Names the mutants of the targets' systems that no swarm tests.
-void warn_of_skipped_mutants(const std::vector<Swarm>& swarms, Console& console) {
+/// Returns the mutants of the targets' systems that no swarm tests, and warns of each.
+std::vector<std::string> skipped_mutants(const std::vector<Swarm>& swarms, Console& console) {
   std::map<std::string, std::string> skipped;  // with what a target would have to check
   for (const Swarm& swarm : swarms) {
     const System& system = *swarm.plain.front().system;
@@ -232,14 +239,19 @@ void warn_of_skipped_mutants(const std::vector<Swarm>& swarms, Console& console)
   }
   for (const Swarm& swarm : swarms)
     for (const MutantSpec* spec : swarm.mutants) skipped.erase(spec->name);
-  for (const auto& [mutant, check] : skipped)
+  std::vector<std::string> names;
+  names.reserve(skipped.size());
+  for (const auto& [mutant, check] : skipped) {
     console.err << fmt::format("warning: skipping {}: no target checks {}\n", mutant, check);
+    names.push_back(mutant);
+  }
+  return names;
 }
 
-std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
+std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console, Untested& skipped) {
   std::vector<Swarm> swarms;
   const bool asked = !options.mutants.empty();  // then also where no claim is said to judge them
-  const std::vector<Hunt> hunts = hunts_of(options, console);
+  const std::vector<Hunt> hunts = hunts_of(options, console, skipped);
   for (const Hunt& hunt : hunts) {
     std::vector<Swarm> here;
     for (const Target& target : hunt.targets) here.push_back({target, load_target(target, {}, console), {}});
@@ -261,7 +273,7 @@ std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console) {
     }
     std::move(here.begin(), here.end(), std::back_inserter(swarms));
   }
-  if (!asked) warn_of_skipped_mutants(swarms, console);
+  if (!asked) skipped.mutants = skipped_mutants(swarms, console);
   return swarms;
 }
 
@@ -282,9 +294,9 @@ void require_target_systems(const MutantsOptions& options, Console& console) {
 }
 
 /// The canary and then each mutant, with each strategy, in each swarm.
-std::vector<MutantCell> cells_of(const MutantsOptions& options, Console& console) {
+std::vector<MutantCell> cells_of(const MutantsOptions& options, Console& console, Untested& skipped) {
   require_target_systems(options, console);
-  const std::vector<Swarm> swarms = swarms_of(options, console);
+  const std::vector<Swarm> swarms = swarms_of(options, console, skipped);
   std::vector<std::string> names;
   for (const System* system : known_systems(console))
     for (const MutantSpec& spec : system->mutants) names.push_back(spec.name);
@@ -456,14 +468,15 @@ Json json_of(const std::vector<StrategyTotal>& totals) {
 }
 
 int mutants_command(Console& console, const MutantsOptions& options) {
-  const std::vector<MutantCell> cells = cells_of(options, console);
+  Untested skipped;
+  const std::vector<MutantCell> cells = cells_of(options, console, skipped);
   check_mutant_outputs(options, cells);
   const InterruptWatch watch;
   const MutantScores scores = measure(console, options, cells);
   if (!options.json) write_mutant_table(console, cells, scores);
 
   Json rows = Json::array();
-  std::uint64_t mutants = 0;
+  std::uint64_t mutants = skipped.mutants.size();
   std::uint64_t found = 0;
   std::vector<std::string> missed;
   for (std::size_t begin = 0; begin < cells.size(); begin = end_of_row(cells, begin)) {
@@ -523,16 +536,22 @@ int mutants_command(Console& console, const MutantsOptions& options) {
                        {{"mutants", mutants},
                         {"found", found},
                         {"missed", missed},
+                        {"skipped", skipped.mutants},
                         {"strategies", json_of(totals_of(cells, scores))},
                         {"interrupted", cut_short}}}};
     console.out << report.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else {
     console.out << "canary: an invariant that every run violates; it shows that the campaign can detect a failure\n";
-    console.out << fmt::format("{} of {} found{}\n", found, counted(mutants, "mutant"),
+    console.out << fmt::format("{} of {} found{}{}\n", found, counted(mutants, "mutant"),
+                               skipped.mutants.empty() ? "" : fmt::format("; {} skipped", skipped.mutants.size()),
                                missed.empty() ? "" : fmt::format("; missed: {}", fmt::join(missed, ", ")));
   }
   if (cut_short) return interrupted;
-  return found == mutants ? as_expected : finding;
+  Tally tally;
+  if (!missed.empty()) tally.add_disproved("mutants", "a mutant was not found");
+  if (!skipped.mutants.empty() || !skipped.files.empty())
+    tally.add_doubt({"unchecked.mutants", DoubtKind::unfinished, "a mutant or a scenario was skipped"});
+  return exit_status_of(tally);
 }
 
 }  // namespace

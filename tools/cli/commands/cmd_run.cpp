@@ -205,8 +205,8 @@ std::vector<ShownRuns> run_all(Console& console, const RunOptions& options,
   return results;
 }
 
-std::string junit_of(const std::vector<ShownRuns>& results, const std::string& when) {
-  std::vector<campaign::Report> reports;
+std::string junit_of(const std::vector<ShownRuns>& results, const campaign::Report& skipped, const std::string& when) {
+  std::vector<campaign::Report> reports{skipped};
   for (const ShownRuns& each : results) reports.emplace_back(each.report).interrupted = InterruptWatch::interrupted();
   return campaign::junit_of(reports, when);
 }
@@ -216,7 +216,13 @@ int run_command(Console& console, RunOptions options) {
   if (options.events == 0U) throw BadInput("--events 0: expected at least 1");
   static_cast<void>(process_limits(options, console));
   options.picks = load_picks(console, options.picks_file, options.strategy, options.selection.overrides);
-  std::vector<scenario::Scenario> loaded = load_all(options.selection, console);
+  std::vector<PassedOver> skipped_files;
+  std::vector<scenario::Scenario> loaded = load_all(options.selection, console, &skipped_files);
+  campaign::Report skipped;
+  for (const PassedOver& each : skipped_files) {
+    skipped.scenarios.emplace_back().file = each.file;
+    skipped.scenarios.back().skipped = each.why;
+  }
   if (options.runs == 0U) throw BadInput("--runs 0: expected at least 1");
   for (scenario::Scenario& each : loaded)
     if (options.runs && each.plan.runs > *options.runs) each.plan.limit_runs(static_cast<std::uint32_t>(*options.runs));
@@ -231,21 +237,21 @@ int run_command(Console& console, RunOptions options) {
   check_csv_path(options.csv);
   const std::string when = campaign::time_text(std::time(nullptr));
   const std::vector<ShownRuns> results = run_all(console, options, scenarios, {files, aids});
-  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, junit_of(results, when));
+  if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, junit_of(results, skipped, when));
   if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();
   if (!cut_short) files.finish(results.size() == scenarios.size(), console);
   if (options.json)
-    console.out << run_report(results, cut_short).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    console.out << run_report(results, cut_short, skipped).dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   else
-    write_summary(console, results);
+    write_summary(console, results, skipped);
   if (cut_short) {
     std::uint64_t done = 0;
     for (const ShownRuns& each : results) done += each.tally.runs;
     console.err << fmt::format("interrupted: {} of {} done\n", grouped(done), counted(count_runs(scenarios), "run"));
     return interrupted;
   }
-  return exit_status_of(tallies_of(results));
+  return exit_status_of(tallies_of(results, skipped));
 }
 
 }  // namespace

@@ -95,8 +95,7 @@ FoundRun found_run(const SearchStart& start, std::span<const explore::Act> acts,
   file["name"] = fmt::format("{}, found by model checking {}", found.claim, from.substr(from.rfind('/') + 1));
   file["about"] = found.summary.text;
   file["origin"] = {{"scenario", from}, {"strategy", "explore"}, {"build", build_name()}};
-  file.erase("expect");
-  expect_failure(file, failure);
+  record_failure(file, failure);
   found.text = formatted(from, file.dump());
   return found;
 }

@@ -26,6 +26,7 @@ using nlohmann::ordered_json;
 void keep_expected_harm(const sim::Plan& plan, ordered_json& file) {
   file.erase("expect");
   if (plan.expect.kind == sim::Expectation::Kind::violates) file["expect"] = {{"violates", plan.expect.violates}};
+  if (!plan.saved_violation.empty()) file["expect"] = {{"violates", plan.saved_violation}};
 }
 
 ordered_json frozen_at(ordered_json file, const sim::Plan& plan, std::size_t steps, std::optional<Duration> at) {

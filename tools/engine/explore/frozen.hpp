@@ -26,7 +26,7 @@ class NoSuchMoment : public std::runtime_error {
 /// checked.
 [[nodiscard]] nlohmann::ordered_json frozen_at(nlohmann::ordered_json file, const sim::Plan& plan, std::size_t steps,
                                                std::optional<Duration> at);
-/// Makes the file expect the violation that `plan` expects, and nothing else.
+/// Makes the file expect the violation that `plan` expects or was saved for, and nothing else.
 void keep_expected_harm(const sim::Plan& plan, nlohmann::ordered_json& file);
 
 /// The world of the plan's seed, before its first event. Throws NoSuchMoment if it can't be copied.

@@ -39,9 +39,8 @@ void explore_seed(const scenario::Scenario& scenario, std::uint64_t states, cons
   record.explored = {rare.moments, rare.states};
   record.events += rare.events;
   if (!rare.found) return;
-  Json file =
+  const Json file =
       scenario::parse_json(found_run(rare.found->start, rare.found->exploration.acts, label_of(scenario.plan)).text);
-  file.erase("expect");
   record.found = file.dump();
   RunSpec spec{.seed = record.seed};
   spec.limits.events = limits.events;

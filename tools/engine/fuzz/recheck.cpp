@@ -10,6 +10,7 @@
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/doubts.hpp"
+#include "sim/scenario/error.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/engine/replay/replay_note.hpp"
 #include "tools/engine/replay/variations.hpp"
@@ -40,11 +41,8 @@ class Rechecker {
                                : load_originals(saved_, original, settings_.set, settings_.load, result_.warnings);
     if (original.label.empty())
       result_.warnings.insert("this file has no original scenario, so only its own seeds are tried");
-    if (!versions.empty() && original.copy.contains("system") && settings_.set.empty() &&
-        scenario_json(versions.front()).at("system") != original.copy.at("system"))
-      result_.warnings.insert(fmt::format(
-          R"("system" has changed in {}; if that is the fix, the saved file needs it too)", original.label));
-    if (!replay() || !vary()) return std::move(result_);
+    if (const std::optional<scenario::Scenario> current = with_current_settings(versions))
+      if (!replay(*current) || !vary(*current)) return std::move(result_);
     if (versions.empty())
       result_.reason = fmt::format("its original scenario, {}, was not found, and neither was {}", original.label,
                                    manifest_path(saved_.file).string());
@@ -56,15 +54,36 @@ class Rechecker {
  private:
   using Clock = std::chrono::steady_clock;
 
-  /// These return whether the search goes on.
-  bool replay() {
-    result_.stages.push_back({RecheckStage::Kind::replay, 1});
-    return search({expecting_pass(saved_)}, saved_.plan.seed, 1, {});
+  /// The saved scenario, expecting to pass, with the settings that have changed in the original. Nothing if they do not
+  /// fit it.
+  std::optional<scenario::Scenario> with_current_settings(const std::vector<scenario::Scenario>& versions) try {
+    const OriginalScenario& original = result_.origin.original;
+    const trace::Json earlier = original.copy.contains("system") ? original.copy.at("system") : original.system;
+    const trace::Json now = versions.empty() ? earlier : scenario_json(versions.front()).at("system");
+    if (!earlier.is_object() || earlier == now) return expecting_pass(saved_);
+    if (!sim::backend_of(*saved_.system).runs_binaries) {
+      if (settings_.set.empty())
+        result_.changed.push_back(fmt::format(R"("system" has changed in {}, and is used here)", original.label));
+      return with_changed_settings(expecting_pass(saved_), earlier, now);
+    }
+    if (settings_.set.empty())
+      result_.warnings.insert(fmt::format(
+          R"("system" has changed in {}; if that is the fix, the saved file needs it too)", original.label));
+    return expecting_pass(saved_);
+  } catch (const scenario::BadScenario&) {
+    result_.warnings.insert("the saved run does not fit the settings of the original scenario, so it was not replayed");
+    return std::nullopt;
   }
 
-  bool vary() {
+  /// These return whether the search goes on.
+  bool replay(const scenario::Scenario& current) {
+    result_.stages.push_back({RecheckStage::Kind::replay, 1});
+    return search({current}, saved_.plan.seed, 1, {});
+  }
+
+  bool vary(const scenario::Scenario& current) {
     if (saved_.plan.steps_only) return true;  // it has no timing
-    const std::vector<scenario::Scenario> variations = timing_variations(saved_);
+    const std::vector<scenario::Scenario> variations = timing_variations(current);
     const std::uint64_t seeds =
         (sim::backend_of(*saved_.system).runs_binaries ? varied_runs_of_binaries : varied_runs) / variations.size();
     result_.stages.push_back({RecheckStage::Kind::variations, seeds * variations.size()});
@@ -148,9 +167,11 @@ class Rechecker {
   }
 
   [[nodiscard]] bool is_the_failure(const campaign::Failure& failure) const {
-    const std::vector<std::string>& expected = saved_.plan.expect.violates;
+    const sim::Plan& plan = saved_.plan;
+    const std::vector<std::string>& violated =
+        plan.saved_violation.empty() ? plan.expect.violates : plan.saved_violation;
     if (!result_.origin.claim.empty()) return failure.claim == result_.origin.claim && !has_other_cause(failure);
-    return expected.empty() || std::ranges::any_of(expected, [&](const std::string& each) {
+    return violated.empty() || std::ranges::any_of(violated, [&](const std::string& each) {
              return failure.claim == each || (failure.claim == "crash" && failure.evidence.contains(each));
            });
   }
@@ -250,7 +271,9 @@ class Rechecker {
 }  // namespace
 
 Recheck recheck(const scenario::Scenario& saved, const RecheckSettings& settings) {
+  const auto begin = std::chrono::steady_clock::now();
   Recheck result = Rechecker(saved, settings).run();
+  result.time = std::chrono::steady_clock::now() - begin;
   if (result.failing) result.tally.add_disproved("fix", result.reason);
   if (result.verdict == Recheck::Verdict::undecided)
     result.tally.add_doubt({"unchecked.fix", DoubtKind::unfinished, result.reason});

@@ -57,6 +57,7 @@ struct Recheck {  // NOLINT(bugprone-exception-escape): JSON moves without throw
   Tally tally{};             ///< of the original scenario's seeds
   std::string fresh_file{};  ///< set by whoever saves that run
   std::string reproduce{};   ///< likewise
+  std::chrono::duration<double> time{};
 };
 
 /// Throws BadInput and scenario::BadScenario. REQUIRES: this process has one thread.

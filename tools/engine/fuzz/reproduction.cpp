@@ -68,7 +68,6 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
   root.members.erase("teach");
   if (is_of_many_runs(root.find("draw"))) root.members.erase("draw");
   set_member(root, "seed", group.seed);
-  const bool claim_broke = group.outcome == sim::RunOutcome::violation;
   set_member(root, "about",
              fmt::format("Found by fuzzing with seed {} of {}: {}. {}", group.seed, label_of(scenario.plan),
                          group.failure.claim, group.failure.evidence));
@@ -76,8 +75,11 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
   if (sim::backend_of(*scenario.plan.system).runs_binaries) origin["programs"] = program_versions(scenario.plan);
   if (scenario.plan.is_minimized)  // this key marks it as such
     origin["actions"] = scenario::parse_json(scenario::canonical_text(*root.find("origin")))["actions"];
+  if (group.outcome == sim::RunOutcome::violation) {
+    origin["violates"] = group.failure.claim;
+    root.members.erase("expect");
+  }
   set_member(root, "origin", origin);
-  if (claim_broke) set_member(root, "expect", {{"violates", group.failure.claim}});
   return formatted(root);
 }
 

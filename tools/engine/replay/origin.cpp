@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/plan/backend.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/scenario/migration/old_keys.hpp"
 #include "tools/base/console/failure.hpp"
@@ -40,6 +41,7 @@ trace::Json original_json(const OriginalScenario& original) {
   if (original.strategy.kind != sim::StrategyKind::random) json["strategy"] = strategy_text(original.strategy);
   if (original.rate.seeds > 0) json.update({{"failed", original.rate.failed}, {"of_seeds", original.rate.seeds}});
   if (original.rate.checked_in_passes) json["checked_in_passes"] = true;
+  if (original.system.is_object()) json["system"] = original.system;
   return json;
 }
 
@@ -51,6 +53,7 @@ OriginalScenario read_original(const trace::Json& json) {
                                      json.value("checked_in_passes", false)}};
   if (original.rate.failed > original.rate.seeds) throw BadInput(R"(expected "failed" to be at most "of_seeds")");
   for_each_kept_override(original.overrides, [&](const char* key, auto& list) { list = json.value(key, list); });
+  original.system = json.value("system", trace::Json());
   if (json.contains("strategy")) original.strategy = strategy_of(read_strategy(json.at("strategy").get<std::string>()));
   return original;
 }
@@ -140,13 +143,15 @@ OriginalScenario original_of(const scenario::Scenario& scenario, const RunSpec& 
   if (OriginalScenario earlier = read_origin(scenario).original; !earlier.label.empty()) return earlier;
   const std::string project = project_directory() + "/";
   const std::size_t skipped = scenario.plan.file.starts_with(project) ? project.size() : 0;
+  const trace::Json copy = scenario_json(scenario);
   return {label_of(scenario.plan).substr(skipped),
           {scenario.plan.file.substr(skipped), scenario.plan.variant},
           found.source.overrides,
           found.strategy,
           found.seed,
           rate,
-          scenario_json(scenario)};
+          copy,
+          sim::backend_of(*scenario.system).runs_binaries ? trace::Json() : copy.at("system")};
 }
 
 }  // namespace orrery::tools

@@ -25,6 +25,7 @@ struct OriginalScenario {  // NOLINT(bugprone-exception-escape): JSON moves with
   std::uint64_t seed = 1;
   FailureRate rate{};
   trace::Json copy{};  ///< with the overrides applied, in case the file is gone; null without a manifest
+  trace::Json system{};  ///< its "system" at that time, unless it runs unmodified binaries; null: unknown
 };
 
 /// The digest of a run before one of its events.

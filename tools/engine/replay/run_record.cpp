@@ -76,16 +76,16 @@ sim::RunResult record_run(const sim::Plan& plan, RunRecord& record, SavedOrigin&
 
 void save_failure(const std::filesystem::path& path, const std::string& text, const scenario::Scenario& like,
                   OriginalScenario original) {
-  const trace::Json json = scenario::parse_json(text);
-  const sim::Plan plan = scenario_from(json, like).plan;
+  const sim::Plan plan = scenario_from(scenario::parse_json(text), like).plan;
   SavedOrigin origin{.original = std::move(original), .build = build_name()};
   note_own_output(path);
-  const bool may_hang = json.at("origin").value("claim", "") == "hang";
-  if (plan.expect.kind == sim::Expectation::Kind::violates && !may_hang && !InterruptWatch::interrupted()) {
+  if (!plan.saved_violation.empty() && !InterruptWatch::interrupted()) {
     RunRecord record(RunRecord::Inputs::logged);
     SavedOrigin recorded = origin;
     const sim::RunResult result = record_run(plan, record, recorded);
-    if (!result.expectations.empty() && result.expectations.front().ok && !result.interrupted) {
+    const std::string& saved = plan.saved_violation.front();
+    if (!result.interrupted &&
+        (result.violation ? result.violation->claim == saved : result.failure.starts_with(saved))) {
       origin = std::move(recorded);
       record_cause(plan, result, origin);
     }

@@ -81,6 +81,16 @@ std::vector<scenario::Scenario> timing_variations(const scenario::Scenario& save
   return variations;
 }
 
+scenario::Scenario with_changed_settings(const scenario::Scenario& saved, const trace::Json& earlier,
+                                         const trace::Json& now) {
+  trace::Json file = scenario_json(saved);
+  for (const auto& each : earlier.items())
+    if (!now.contains(each.key())) file["system"].erase(each.key());
+  for (const auto& each : now.items())
+    if (earlier.value(each.key(), trace::Json()) != each.value()) file["system"][each.key()] = each.value();
+  return scenario_from(file, saved);
+}
+
 std::vector<scenario::Scenario> load_originals(const scenario::Scenario& saved, const OriginalScenario& original,
                                                const std::vector<std::string>& set, const TargetLoader& load,
                                                std::set<std::string>& warnings) {

@@ -196,7 +196,7 @@ bool Acceptance::is_regression_test(const Candidate& result) const {
   fixed["expect"] = "pass";
   const auto as_saved = [&] {
     sim::Plan plan = plan_with_seed(*original_.plan.system, fixed, result.seed);
-    plan.is_minimized = true;
+    plan.is_minimized = plan.is_saved_failure = true;
     return plan;
   };
   return run(as_saved, {.seed = result.seed}).has_passed;

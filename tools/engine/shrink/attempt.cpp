@@ -59,8 +59,11 @@ Json about_file(const ShrinkRequest& request, const Failure& failure) {
             {"build", request.build}}}};
 }
 
-void expect_failure(Json& file, const Failure& failure) {
-  if (failure.death.empty()) file["expect"] = {{"violates", what_broke(failure)}};
+void record_failure(Json& file, const Failure& failure) {
+  file.erase("expect");
+  // A failed ENSURE has no claim, because "crash" would not tell it from another one.
+  if (!failure.claim.empty() || !failure.death.empty()) file["origin"]["claim"] = what_broke(failure);
+  if (failure.death.empty()) file["origin"]["violates"] = what_broke(failure);
 }
 
 Attempt::Attempt(const Task& task, Draft draft, Care care)
@@ -131,7 +134,9 @@ bool Attempt::is_original_failure(const sim::Counterexample& run) {
 /// REQUIRES: the best run was verified last.
 Json Attempt::written() const {
   Json file = draft_.file(run(), plans_.plan.value(), about_file(task_.request, task_.recorded.failure));
-  expect_failure(file, task_.recorded.failure);
+  // With this expectation an impossible step is not skipped.
+  if (const Failure& failure = task_.recorded.failure; failure.death.empty())
+    file["expect"] = {{"violates", what_broke(failure)}};
   return file;
 }
 

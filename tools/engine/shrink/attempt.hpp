@@ -32,9 +32,9 @@ using Rank = std::array<std::uint64_t, 4>;
 [[nodiscard]] std::string what_broke(const sim::Failure& failure);
 /// The metadata at the top of a minimized file.
 [[nodiscard]] Json about_file(const ShrinkRequest& request, const sim::Failure& failure);
-/// Makes the file expect the failure. The death of a process cannot be expected, so running such a file shows the crash
-/// itself.
-void expect_failure(Json& file, const sim::Failure& failure);
+/// Names the failure in the file's "origin", and removes any expectation, so that the file fails while its bug is
+/// there.
+void record_failure(Json& file, const sim::Failure& failure);
 
 class Attempt {
  public:

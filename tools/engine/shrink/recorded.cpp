@@ -75,6 +75,8 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials,
   Recorded recorded;
   recorded.plan = scenario::plan_of(*request.scenario, request.seed);
   recorded.document = document_of(*request.scenario, request.seed);
+  if (!recorded.plan.saved_violation.empty())  // a candidate may lack "origin"
+    recorded.document["expect"] = {{"violates", recorded.plan.saved_violation}};
   sim::TrialProgress& progress = trials.progress();
   const std::string* const death = trials.run([&] {
     sim::TrialMark mark(progress);

@@ -221,7 +221,7 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Accep
     if (key != "name" && key != "about" && key != "origin" && key != "expect" && key != "seed") file[key] = value;
   // The seed stays unless it is certain not to matter, so that the file repeats the run that is described.
   if (!is_quiet(file)) file["seed"] = candidate.seed;
-  expect_failure(file, found.failure);
+  record_failure(file, found.failure);
   const sim::Plan plan = plan_with_seed(*found.plan.system, file, candidate.seed);
   report.nodes = static_cast<std::uint32_t>(plan.nodes.size());
   report.changed_options = options_changed_in(file, plan, found);

@@ -64,8 +64,13 @@ tools::Tally tally_of_runs(const Report& report, std::uint64_t position) {
 tools::Tally tally_of(const Report& report, std::uint64_t position) {
   tools::Tally tally = tally_of_runs(report, position);
   tally.is_partial = report.shard.of > 1 || report.interrupted || report.cut_short;
-  if (report.require_sometimes && !tally.is_partial) expect_reachability(report.scenarios[position], tally);
-  add_doubt_about_seeds(report, tally);
+  const ScenarioTally& own = report.scenarios[position];
+  if (report.require_sometimes && !tally.is_partial && !own.runs_once) expect_reachability(own, tally);
+  if (!own.skipped.empty())
+    tally.add_doubt({"unchecked.scenario", DoubtKind::unfinished, "it was skipped: " + own.skipped,
+                     "make it runnable, or begin its name with _"});
+  else if (!own.runs_once || report.shard.index == 1)
+    add_doubt_about_seeds(report, tally);
   add_doubt_about_elections(tally);
   return tally;
 }

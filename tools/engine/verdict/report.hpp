@@ -44,6 +44,8 @@ struct ScenarioTally : tools::Tally {
   std::string sweep;
   std::string system;
   std::vector<std::string> mutants;
+  bool runs_once = false;               ///< see sim::CampaignRole; only the first shard runs it
+  std::string skipped{};                ///< why this file of a directory could not be run; empty: it could
   std::vector<std::string> expects;     ///< `sometimes` claims that some seed has to reach
   std::vector<std::string> violates{};  ///< claims of which one has to fall in some seed; empty: none is expected to
   ShownTally shown{};                   ///< where one of them did, as expected
@@ -131,6 +133,7 @@ struct Report {
   std::vector<ScenarioTally> scenarios;
   std::vector<FailedSeed> failures;  ///< by seed, then scenario
   std::map<std::string, Group> groups;
+  std::map<std::string, bool> known_files;  ///< the saved failures of --known, and whether each is fixed
   std::uint64_t wall_ns = 0;
   std::uint64_t jobs = 0;
   std::uint64_t second_chances = 0;  ///< runs that were made once more because their process had died

@@ -69,8 +69,8 @@ PackContents collect_pack(const scenario::Scenario& scenario, const Overrides& o
   result = record_run(plan, record, origin);
   if (record.inputs().looked_up.empty() && result.outcome != sim::RunOutcome::pass && !result.violation)
     throw BadInput(fmt::format("{}: the run did not finish: {}", label_of(plan), result.failure));
-  if (plan.expect.kind == sim::Expectation::Kind::violates && !result.interrupted &&
-      !sim::contains(plan.expect.violates, origin.claim))
+  const std::vector<std::string>& shown = plan.saved_violation.empty() ? plan.expect.violates : plan.saved_violation;
+  if (!shown.empty() && !result.interrupted && !sim::contains(shown, origin.claim))
     throw BadInput(fmt::format("{}: this run no longer shows its failure; `{} recheck` looks for one that does",
                                label_of(plan), program_name()));
   if (result.outcome == sim::RunOutcome::pass) origin.digest.clear();  // there is no failure to compare a replay with

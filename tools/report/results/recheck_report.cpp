@@ -18,7 +18,7 @@ namespace {
 
 std::string_view recheck_headline(Recheck::Verdict verdict) {
   constexpr std::array<std::string_view, 4> headlines{"the failure is gone", "the failure is still there",
-                                                      "it now fails in another way", "undecided"};
+                                                      "it now fails in another way", "the failure may still be there"};
   return headlines.at(static_cast<std::size_t>(verdict));
 }
 
@@ -79,20 +79,21 @@ JunitCase recheck_test_case(const Recheck& result) {
           .message = std::string(recheck_headline(result.verdict)),
           .text = recheck_details(result),
           .type = word_of(result.verdict),
-          .class_name = "recheck"};
+          .class_name = "recheck",
+          .seconds = result.time.count()};
 }
 
 }  // namespace
 
 std::string recheck_text(const Recheck& result, const Console& console) {
   const Paint paint = result.verdict == Recheck::Verdict::gone ? Paint::good : Paint::bad;
-  return fmt::format("{}: {}\n{}", visible(result.file), console.painted(paint, recheck_headline(result.verdict)),
-                     recheck_details(result));
+  return fmt::format("{}: {}: {}\n{}", console.painted(paint, opening_word(result.tally.verdict())),
+                     visible(result.file), recheck_headline(result.verdict), recheck_details(result));
 }
 
 std::string recheck_text_of_test(const Recheck& result) {
-  return fmt::format("{}: {}\n{}", visible(result.file), recheck_headline(result.verdict),
-                     recheck_details(result, sim::Audience::test));
+  return fmt::format("{}: {}: {}\n{}", opening_word(result.tally.verdict()), visible(result.file),
+                     recheck_headline(result.verdict), recheck_details(result, sim::Audience::test));
 }
 
 trace::Json recheck_json(std::span<const Recheck> results) {
@@ -103,7 +104,12 @@ trace::Json recheck_json(std::span<const Recheck> results) {
 
 std::string recheck_junit(std::span<const Recheck> results) {
   JunitSuite suite{.name = "recheck"};
-  for (const Recheck& result : results) suite.cases.push_back(recheck_test_case(result));
+  double seconds = 0;
+  for (const Recheck& result : results) {
+    suite.cases.push_back(recheck_test_case(result));
+    seconds += result.time.count();
+  }
+  suite.attributes = {{"time", fmt::format("{:.3f}", seconds)}};
   return junit_xml({suite});
 }
 

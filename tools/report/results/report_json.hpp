@@ -11,6 +11,7 @@ namespace orrery::tools {
 using trace::Json;
 
 /// `interrupted`: the results are of what was done until then.
-[[nodiscard]] Json run_report(std::span<const ShownRuns> results, bool interrupted = false);
+[[nodiscard]] Json run_report(std::span<const ShownRuns> results, bool interrupted = false,
+                              const campaign::Report& skipped = {});
 
 }  // namespace orrery::tools

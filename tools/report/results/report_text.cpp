@@ -391,10 +391,15 @@ void write_results(Console& console, std::span<const ShownRuns> results) {
       write_paragraph(console, each, !has_table);
 }
 
-void write_summary(Console& console, std::span<const ShownRuns> results) {
-  const std::vector<Tally> tallies = tallies_of(results);
+void write_summary(Console& console, std::span<const ShownRuns> results, const campaign::Report& skipped) {
+  for (std::size_t i = 0; i < skipped.scenarios.size(); ++i) {
+    const Tally tally = campaign::tally_of(skipped, i);
+    const Doubt& doubt = tally.obligations.begin()->second.doubt;
+    write_heading(console, tally.verdict(), doubt.reason, skipped.scenarios[i].file, doubt.remedy);
+  }
+  const std::vector<Tally> tallies = tallies_of(results, skipped);
   const TestVerdict worst = worst_verdict(tallies);
-  if (results.size() > 1 && (console.verbosity >= 0 || worst != TestVerdict::passed))
+  if (tallies.size() > 1 && (console.verbosity >= 0 || worst != TestVerdict::passed))
     console.out << console.painted(worst == TestVerdict::passed ? Paint::good : Paint::bad, verdict_counts(tallies))
                 << '\n';
   const auto failed = std::ranges::find(tallies, TestVerdict::violated, &Tally::verdict);

@@ -23,7 +23,8 @@ void write_result(Console& console, const ShownRuns& result);
 /// paragraph of its own unless there is more to say.
 void write_results(Console& console, std::span<const ShownRuns> results);
 
-/// Writes the count of several results; if any has failed, the last line is the command that reproduces the first.
-void write_summary(Console& console, std::span<const ShownRuns> results);
+/// Writes the skipped scenarios and the count of several results. If any has failed, the last line is the command that
+/// reproduces the first.
+void write_summary(Console& console, std::span<const ShownRuns> results, const campaign::Report& skipped);
 
 }  // namespace orrery::tools

@@ -128,10 +128,11 @@ std::optional<std::uint64_t> ShownRuns::seed_to_replay() const {
   return tally.verdict() == TestVerdict::violated ? std::nullopt : std::optional(first().seed);
 }
 
-std::vector<Tally> tallies_of(std::span<const ShownRuns> results) {
+std::vector<Tally> tallies_of(std::span<const ShownRuns> results, const campaign::Report& skipped) {
   std::vector<Tally> all;
-  all.reserve(results.size());
+  all.reserve(results.size() + skipped.scenarios.size());
   for (const ShownRuns& each : results) all.push_back(each.tally);
+  for (std::size_t i = 0; i < skipped.scenarios.size(); ++i) all.push_back(campaign::tally_of(skipped, i));
   return all;
 }
 

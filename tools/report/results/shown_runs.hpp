@@ -50,6 +50,7 @@ struct ShownRuns : ScenarioRuns {
   trace::Json replay{};  ///< how the run compares with that of a saved failure; null if it is no replay
 };
 
-[[nodiscard]] std::vector<Tally> tallies_of(std::span<const ShownRuns> results);
+/// `skipped`: a report of the files of a directory that could not be run.
+[[nodiscard]] std::vector<Tally> tallies_of(std::span<const ShownRuns> results, const campaign::Report& skipped = {});
 
 }  // namespace orrery::tools

@@ -150,7 +150,6 @@ sim::Plan TestRunner::plan_in(const std::string& file, std::optional<std::uint64
   const scenario::Scenario loaded = scenario_in(file);
   sim::Plan plan = seed ? scenario::plan_of(loaded, *seed) : loaded.plan;
   plan.seed = seed.value_or(plan.seed);
-  if (plan.expect.kind == sim::Expectation::Kind::violates) plan.expect = {};  // a test fails by any violation
   return plan;
 }
 

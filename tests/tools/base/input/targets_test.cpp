@@ -75,7 +75,8 @@ TEST_CASE("a folder says which file was probably meant to be a scenario") {
   const std::string misspelled =
       folder.write("x.json", R"({"name": "t", "duration": "5s", "systm": {"kind": "raft", "nodes": 3}})");
   const Ran ran = orrery({"run", folder.str()});
-  CHECK(ran.status == 0);
+  CHECK(ran.status == 4);
+  CHECK(ran.out.contains("2 results: 1 passed, 1 undecided"));
   CHECK(ran.err.find(misspelled + ": skipped: it has no \"system\"; is \"systm\" a misspelling of it?") !=
         std::string::npos);
   CHECK(orrery({"-q", "run", folder.str()}).err.empty());

@@ -55,10 +55,10 @@ TEST_CASE("a campaign explores from rare states, finds what no seed does, and re
   CHECK(group["failure"]["claim"] == "raft.elected_by_quorum");
   CHECK(std::filesystem::exists(out + "/" + group["diagram"].get<std::string>()));
   const Ran again = orrery({"run", out + "/" + group["file"].get<std::string>(), "--json"});
-  CHECK(again.status == 0);
+  CHECK(again.status == 1);
   const nlohmann::json result = nlohmann::json::parse(again.out).at("results").at(0);
   CHECK(result.at("outcome") == "violation");
-  CHECK(result.at("as_expected") == true);
+  CHECK(result.at("as_expected") == false);
   CHECK(campaign.fuzz({"--explore", "2000", "--known", out}).status == 0);
 
   std::filesystem::remove(out + "/report.json");

@@ -33,8 +33,9 @@ Explored explored(const std::string& target, Words words, const std::string& inp
 std::uint64_t events_of_run(const std::string& file) {
   const Ran ran = orrery({"run", file, "--json"});
   INFO(file, ran.out);
-  REQUIRE(ran.status == 0);
-  return nlohmann::json::parse(ran.out).at("results").at(0).at("events").get<std::uint64_t>();
+  const nlohmann::json result = nlohmann::json::parse(ran.out).at("results").at(0);
+  REQUIRE(result.at("outcome") == "violation");
+  return result.at("events").get<std::uint64_t>();
 }
 
 constexpr const char* right_raft = "scenarios/raft/every-order.json#correct";
@@ -139,7 +140,7 @@ TEST_CASE("a search checks the scenario's own invariants") {
       REQUIRE(own.status == 1);
       CHECK(own.report["verdict"] == "violated");
       CHECK(own.report["found"]["claim"] == "none");
-      CHECK(orrery({"run", found}).status == 0);
+      CHECK(orrery({"run", found}).status == 1);
     }
 }
 
@@ -230,7 +231,7 @@ TEST_CASE("random walks find a bug within the budget but prove nothing") {
   CHECK(without_copy.report["end"] == "states");
   words.insert(words.end(), {"--duplicates", "1"});
   CHECK(explored("-", words, counts_twice).report["found"]["claim"] == "raft.elected_by_quorum");
-  CHECK(orrery({"run", folder.at("found.json")}).status == 0);
+  CHECK(orrery({"run", folder.at("found.json")}).status == 1);
   CHECK(explored("-", {"--order", "walks", "--states", "1000", "--duplicates", "1", "--terms", "0"}, counts_twice)
             .status == 4);
 }
@@ -279,7 +280,7 @@ TEST_CASE("exploring from the rare states of successive seeds") {
   INFO(ran.out, ran.err);
   CHECK(ran.status == 1);
   CHECK(ran.out.find("where the reachability property raft.two_leaders was first reached") != std::string::npos);
-  CHECK(orrery({"run", folder.at("found.json")}).status == 0);
+  CHECK(orrery({"run", folder.at("found.json")}).status == 1);
 }
 
 TEST_CASE("input that cannot be explored is rejected with what was expected") {

@@ -206,9 +206,9 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
   }
   CHECK_FALSE(has(ran.out, "\"system\""));
   const Ran again = orrery({"run", out + "/" + found, "--json"});
-  CHECK(again.status == 0);
+  CHECK(again.status == 1);
   const Json result = Json::parse(again.out).at("results").at(0);
-  CHECK(result.at("as_expected") == true);
+  CHECK(result.at("as_expected") == false);
   CHECK(result.at("violations").at(0).at("claim") == "planted.is_well");
   CHECK(result.at("seed") == group.at("seed"));
 
@@ -370,7 +370,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile,
       if (!picks.empty()) again.insert(again.end(), {"--picks", out + "/" + picks});
       if (report.at("strategy") == "pct") again.insert(again.end(), {"--strategy", "pct"});
       const Ran found = orrery(again);
-      CHECK_MESSAGE(found.status == 0, found.err);
+      CHECK_MESSAGE(found.status == 1, found.err);
       CHECK(Json::parse(found.out).at("results").at(0).at("events") == group.at("failure").at("events"));
     }
   }

@@ -222,7 +222,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "what a finished campaign found stays un
   CHECK_FALSE(folder.has("out/" + name));
   CHECK_FALSE(folder.has("out/" + page));
   CHECK(folder.has("out/.earlier/1/" + page));
-  CHECK(orrery({"run", out + "/.earlier/1/" + name}).status == 0);
+  CHECK(orrery({"run", out + "/.earlier/1/" + name}).status == 1);
   // Nor does --known take them for kept ones.
   CHECK(fuzz(file, {"--seeds", "1..24", "--mutant", "planted.claim", "--known", out}).status == 1);
 }

@@ -72,7 +72,7 @@ TEST_CASE("a failure whose evidence is about binary data is reported and minimiz
   const Ran shrunk = orrery({"shrink", file, "-o", small, "--jobs", "1", "--time", "10s"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.out);
   CHECK_FALSE(scenario::first_invalid_utf8(shrunk.out + read_file(small).value()));
-  CHECK(orrery({"run", small}).status == 0);
+  CHECK(orrery({"run", small}).status == 1);
 }
 
 /// The time limit is out of reach, so only the budget can end the work, however slow the machine is.

@@ -18,10 +18,10 @@ TEST_CASE_FIXTURE(BrokenFile, "a run that fails becomes a file that fails, and t
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   CHECK(shrunk.out.find("; no further step can be removed") != std::string::npos);
   CHECK(shrunk.out.ends_with("\norrery run " + small + "\n"));
-  for (const char* seed : {"1", "9"}) CHECK(orrery({"run", small, "--seed", seed}).status == 0);
+  for (const char* seed : {"1", "9"}) CHECK(orrery({"run", small, "--seed", seed}).status == 1);
   CHECK(orrery({"fmt", small, "--check"}).status == 0);
   // The fixed server has not sent the reply that a step delivers.
-  CHECK(orrery({"run", small, "--set", "mutants=[]", "--expect", "pass"}).status == 0);
+  CHECK(orrery({"run", small, "--set", "mutants=[]"}).status == 0);
 }
 
 TEST_CASE_FIXTURE(BrokenFile, "for machines") {
@@ -63,7 +63,7 @@ TEST_CASE_FIXTURE(BrokenFile, "a find of pct is shrunk as one of pct") {
   const std::string small = folder.at("small.json");
   REQUIRE(orrery({"shrink", file, "-o", small, "--strategy", "pct"}).status == 0);
   CHECK(Json::parse(*read_file(small)).at("origin").at("strategy") == "pct");
-  CHECK(orrery({"run", small}).status == 0);
+  CHECK(orrery({"run", small}).status == 1);
 }
 
 TEST_CASE_FIXTURE(EchoFile, "what does not fail is a finding of its own, and nothing is written") {

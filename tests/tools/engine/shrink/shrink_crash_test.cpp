@@ -144,7 +144,7 @@ TEST_CASE("a failed ENSURE whose run has a buggify point and `set_voters` is min
   REQUIRE(result.contains("steps"));
   CHECK(result.at("steps").size() <= 24);
   CHECK(result.at("origin").at("events").at("after") <= 100);
-  CHECK(orrery({"run", small, "--seed", "77"}).status == 0);
+  CHECK(orrery({"run", small, "--seed", "77"}).status == 1);
   CHECK(orrery({"run", small, "--set", "mutants=[]", "--expect", "pass"}).status == 0);
 }
 

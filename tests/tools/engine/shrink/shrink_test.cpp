@@ -178,9 +178,11 @@ void check_shrunk(const std::string& mutant) {
   REQUIRE(shrunk.outcome == Shrunk::Outcome::shrunk);
   CAPTURE(shrunk.text);
   CHECK(shrunk.minimal);
-  const Json file = Json::parse(shrunk.text);
+  Json file = Json::parse(shrunk.text);
   CHECK(file["randomness"] == "quiet");
-  CHECK(file["expect"]["violates"] == shrunk.claim);
+  CHECK(file["origin"]["violates"] == shrunk.claim);
+  CHECK_FALSE(run_file(file, 1).as_expected);
+  file["expect"]["violates"] = shrunk.claim;  // now no step is skipped
   for (const std::uint64_t seed : {1U, 2U, 77U}) {
     const sim::RunResult result = run_file(file, seed);
     CHECK(result.as_expected);
@@ -251,7 +253,7 @@ TEST_CASE("nodes that the system adds itself stay, between servers and clients")
   CHECK(shrunk.claim == "lock.belief_exclusion");
   CHECK(shrunk.after.actions <= 14);  // scenarios/locking/redlock-restart.json takes three faults and four operations
   const sim::RunResult result = run_file(Json::parse(shrunk.text), 1);
-  CHECK(result.as_expected);
+  CHECK(result.violation.value().claim == shrunk.claim);
 }
 
 TEST_CASE("a run that rests on a pause needs none as steps: a client whose timer is late does not act") {
@@ -307,6 +309,8 @@ TEST_CASE("an ENSURE that fails is shrunk to the events that it takes, and expec
     const sim::Plan plan = scenario::load("shrunk.json", file.dump(), std::span(&systems, 1)).front();
     return sim::run(plan, seed).as_expected;
   };
+  CHECK_FALSE(as_expected(1));
+  file["expect"]["violates"] = shrunk.crash;
   CHECK(as_expected(1));
   CHECK(as_expected(2));
   file["expect"]["violates"] = "ENSURE(something else)";

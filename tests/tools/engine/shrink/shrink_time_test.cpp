@@ -31,7 +31,7 @@ TEST_CASE("a promotion before fencing needs only a silent primary and no other f
   CHECK(file.at("faults").size() == 1);
   CHECK(file.at("check") == Json::array({"failover.fenced_before_promotion"}));
   CHECK(file.at("origin").at("scenario") == "scenarios/cluster/failover-chaos.json");
-  CHECK(orrery({"run", small}).status == 0);  // it fails as it expects
+  CHECK(orrery({"run", small}).status == 1);
   CHECK(orrery({"fmt", small, "--check"}).status == 0);
   // The file and the minimizer's output both state what the failure depends on.
   CHECK(report.at("depends") == file.at("origin").value("depends", ""));
@@ -120,7 +120,7 @@ TEST_CASE("a random search finds few steps where removing steps leaves dozens" *
                              "-o", small, "--jobs", "1"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.err);
   CHECK(Json::parse(read_file(small).value()).at("steps").size() <= 12);
-  CHECK(orrery({"run", small}).status == 0);
+  CHECK(orrery({"run", small}).status == 1);
 }
 
 TEST_CASE("random changes shorten a run in which several times must change together" * tier::components()) {
@@ -137,7 +137,7 @@ TEST_CASE("random changes shorten a run in which several times must change toget
   NEEDS(need::Need{report.at("timed_out") == false, "a machine that simulates 250,000 events per second"});
   CHECK(report.at("events").at("before") > 500);
   CHECK(report.at("events").at("after") <= 300);
-  CHECK(orrery({"run", small}).status == 0);
+  CHECK(orrery({"run", small}).status == 1);
   CHECK(orrery({"run", small, "--set", "mutants=[]", "--expect", "pass"}).status == 0);
 }
 

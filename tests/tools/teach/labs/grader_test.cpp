@@ -64,7 +64,7 @@ TEST_CASE("grader: a failure comes with its seed, a hint, a minimized run and a 
             R"(> n2 {"last_log_index":0,"last_log_term":0,"term":1,"type":"request_vote"})"));
   const Ran again = orrery({"run", course.folder.at(mistake + "/results/election/small.json"), "--set",
                             "system.command=python3 " + course.folder.at(mistake + "/node.py")});
-  CHECK_MESSAGE(again.status == 0, again.out, again.err);
+  CHECK_MESSAGE(again.status == 1, again.out, again.err);
 
   std::filesystem::copy(course.folder.at("lab/solutions/python/node.py"), course.folder.at(mistake + "/node.py"),
                         std::filesystem::copy_options::overwrite_existing);
