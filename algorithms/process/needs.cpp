@@ -134,7 +134,6 @@ class NameCheck {
 std::vector<AnyNeed> parse_needs(std::string_view text) {
   std::vector<AnyNeed> all;
   for (const std::string_view alternatives : split_needs(text, ' ')) {
-    if (alternatives == ";") continue;
     AnyNeed& any = all.emplace_back();
     for (const std::string_view word : split_needs(alternatives, '/')) any.push_back(parse_need(word));
   }

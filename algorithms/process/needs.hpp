@@ -9,7 +9,6 @@
 //   !stores              the opposite
 //   a/b c                (a or b) and c
 //   a !a                 an option differs between nodes
-//   a ; b                a and b, but b is newer than the option, so even a strict scenario without it only gets a note
 #pragma once
 
 #include <span>

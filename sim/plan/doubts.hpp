@@ -36,6 +36,8 @@ inline constexpr DoubtSpec choices{"unchecked.choices", DoubtKind::unfinished,
                                    "choose among fewer values, and fuzz as well"};
 inline constexpr DoubtSpec timing{"unchecked.timing", DoubtKind::unfinished,
                                   "the model checker only sampled how much time passes between events", "fuzz as well"};
+inline constexpr DoubtSpec setting{"unchecked.setting", DoubtKind::unexercised, "a setting can have no effect",
+                                   "remove the setting, or add what it needs"};
 
 inline constexpr DoubtSpec operation{"unchecked.operation", DoubtKind::unexercised,
                                      "one kind of operation never succeeded"};
@@ -45,8 +47,8 @@ inline constexpr DoubtSpec limit{"unchecked.limit", DoubtKind::unexercised,
 inline constexpr DoubtSpec starvation{"suspicion.starvation", DoubtKind::suspicion,
                                       "some requests keep being refused, while others are served"};
 
-inline constexpr std::array all{no_faults,       no_load, no_checks, fault,     property, liveness,
-                                linearizability, choices, timing,    operation, limit,    starvation};
+inline constexpr std::array all{no_faults, no_load, no_checks, fault,     property, liveness,  linearizability,
+                                choices,   timing,  setting,   operation, limit,    starvation};
 
 }  // namespace doubts
 
@@ -62,6 +64,7 @@ inline constexpr std::string_view operation = "operation";
 inline constexpr std::string_view pattern = "pattern";
 inline constexpr std::string_view property = "property";
 inline constexpr std::string_view script = "script";
+inline constexpr std::string_view setting = "setting";
 inline constexpr std::string_view violation = "violation";  ///< that the scenario expects
 inline constexpr std::string_view workload = "workload";
 }  // namespace topics

@@ -107,6 +107,7 @@ struct Plan : WorldSetup {
   std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
   std::vector<Obligation> left_out{};  ///< what "generate" or a workload's "chance" has left out or added, and why
   std::vector<std::string> unsuitable_settings{};  ///< a sentence for each option outside its sensible range
+  std::map<std::string, std::string> settings_without_effect{};  ///< the reason, by the setting's JSON pointer
 
   [[nodiscard]] bool is_fuzzed() const { return batch == Batch::campaign; }
   /// Whether another run may make up for what one has missed.

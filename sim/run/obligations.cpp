@@ -51,6 +51,8 @@ void list_obligations(ObligationCollector run) {
   list_load_obligations(run);
   list_fault_obligations(run);
   list_expectation_obligations(run);
+  for (const auto& [path, reason] : run.plan.settings_without_effect)
+    run.list.count(obligation_id(topics::setting, path), 0, doubts::setting, reason);
   name_unsuitable_settings(run);
 }
 

@@ -130,7 +130,6 @@ void bind_frame(Binding& binding) {
     else
       binding.read.fail_expected(*value, "\"seed\" or \"quiet\"");
   }
-  if (const JsonValue* value = given(root, "strict")) static_cast<void>(binding.read.flag(*value));
   bind_pace(binding);
   bind_times(binding);
 }

@@ -101,7 +101,7 @@ class Expander {
     }
     for (Document& document : documents) {
       apply_arguments(document.root);
-      drop_removed_settings(document.root);
+      document.ignored_options = drop_removed_settings(document.root);
     }
     // What is missing then may stand in the file that is not there.
     if (incomplete_) documents.clear();

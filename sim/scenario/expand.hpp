@@ -36,7 +36,7 @@ struct LoadOptions {
   std::vector<std::string> faults;                         ///< actions as JSON, appended to the file's
   std::string variant;                                     ///< only this one; empty: all
   std::function<void(const System&)> before_binding{};     ///< receives the system that the file names; may throw
-  /// Looks for settings that can have no effect. Each is a warning, or an error if the scenario is strict.
+  /// Looks for settings that can have no effect. Each gets a warning, and is a doubt in every run.
   bool reviews_settings = false;
 };
 
@@ -45,6 +45,7 @@ struct Document {
   std::string variant;
   std::string sweep;                                         ///< `path=value, ...`; empty: none
   std::vector<std::pair<std::string, std::string>> swept{};  ///< the same, path by path
+  std::vector<JsonMember> ignored_options{};                 ///< see drop_removed_settings()
 };
 
 /// All documents of a file: its variants, in their order, times its sweep points. Errors of merging go to `errors`, and

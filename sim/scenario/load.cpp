@@ -88,7 +88,7 @@ sim::Plan bind_plan(const JsonValue& root, const Document& document, const std::
   bind_draw(binding);
   if (is_valid()) check_calm(binding);
   if (is_valid()) bind_variable_end(binding);
-  if (is_valid() && review != nullptr) review->add(binding);
+  if (is_valid() && review != nullptr) review->add(binding, document);
   return std::move(binding.plan);
 }
 
@@ -143,16 +143,14 @@ Luck own_luck(const Document& document, std::optional<std::uint64_t> seed) {
   return Luck::seeded(static_cast<std::uint64_t>(written.value_or(1)));
 }
 
-/// The settings that have no effect even in more of the file's configurations than loading has bound.
-std::vector<ScenarioError> confirmed_findings(SettingsReview& review, const std::vector<Document>& documents,
-                                              const Scenario& loaded) {
+/// Binds more configurations than loading has, until every setting has had an effect in one of them.
+void look_for_effects(SettingsReview& review, const std::vector<Document>& documents, const Scenario& loaded) {
   constexpr std::uint64_t seeds = 100;
   ErrorList ignored;
   for (const Document& document : documents)
     for (std::uint64_t seed = 1; seed <= seeds && !review.findings().empty(); ++seed)
       if (!bind_document(document, loaded.file, {&loaded.system, 1}, Luck::seeded(seed), ignored, {}, &review).varies)
         break;
-  return review.findings();
 }
 
 }  // namespace
@@ -174,11 +172,19 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   }
   errors.without_repetition().throw_if_any();
   if (settings.findings().empty()) return scenarios;
+  settings.close();
   LoadOptions all_variants = options;
   all_variants.variant.clear();
-  const std::vector<ScenarioError> findings =
-      confirmed_findings(settings, expand(file, text, read_file, all_variants, errors), scenarios.front());
-  for (Scenario& each : scenarios) each.warnings.insert(each.warnings.end(), findings.begin(), findings.end());
+  look_for_effects(settings, expand(file, text, read_file, all_variants, errors), scenarios.front());
+  // What the command line changes is one more variant: it may turn off a feature that the file configures.
+  if (!options.set.empty() || !options.sweep.empty())
+    look_for_effects(settings, expand(file, text, read_file, {}, errors), scenarios.front());
+  for (Scenario& each : scenarios) {
+    for (ScenarioError& finding : settings.findings(each.document.variant)) {
+      each.plan.settings_without_effect.emplace(finding.path, finding.message);
+      each.warnings.push_back(std::move(finding));
+    }
+  }
   return scenarios;
 }
 
@@ -189,7 +195,9 @@ sim::Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
   Bound bound =
       bind_document(scenario.document, scenario.file, std::span(&system, 1), own_luck(scenario.document, seed), errors);
   errors.without_repetition().throw_if_any();
-  return std::move(*bound.plan);
+  sim::Plan& plan = bound.plan.value();
+  plan.settings_without_effect = scenario.plan.settings_without_effect;
+  return std::move(plan);
 }
 
 JsonValue resolved(const Scenario& scenario) {

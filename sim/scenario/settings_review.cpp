@@ -35,6 +35,10 @@ bool is_settable_path(const System& system, const std::string& path) {
          });
 }
 
+std::string unused_feature_text(const Binding& binding, std::string_view option) {
+  return fmt::format("`{}` has no effect: {} does not use that feature", option, binding.system.name);
+}
+
 /// The elements of a list, or the values of an object.
 std::vector<const JsonValue*> children_at(const JsonValue& root, std::string_view path) {
   std::vector<const JsonValue*> children;
@@ -48,10 +52,16 @@ std::vector<const JsonValue*> children_at(const JsonValue& root, std::string_vie
 }  // namespace
 
 void SettingsReview::require(const std::string& setting, const JsonValue& value, bool is_met,
-                             const std::string& message, Severity severity) {
-  const auto [position, is_new] = positions_.emplace(setting + ' ' + message, requirements_.size());
-  if (is_new) requirements_.push_back({setting, value.error(message), severity});
-  requirements_[position->second].is_met |= is_met;
+                             const std::string& message) {
+  const std::string key = setting + ' ' + message;
+  if (!positions_.contains(key)) {
+    if (is_closed_) return;
+    positions_[key] = requirements_.size();
+    requirements_.push_back({setting, value.error(message)});
+  }
+  Requirement& requirement = requirements_[positions_[key]];
+  requirement.is_met |= is_met;
+  if (!is_closed_) requirement.variants.insert(variant_);
 }
 
 void SettingsReview::review_option(const Binding& binding, const Binding::OptionSetting& setting) {
@@ -68,16 +78,10 @@ void SettingsReview::review_option(const Binding& binding, const Binding::Option
   }
   if (is_inherited(binding, *setting.value)) return;
   if (sim::has_word(option.needs, "never"))
-    return require(name, *setting.value, false,
-                   fmt::format("`{}` has no effect: {} does not use that feature", option.name, binding.system.name));
-  Severity severity = Severity::error_if_strict;
-  for (const std::string_view part : sim::parts_of(option.needs, ';')) {
-    for (const AnyNeed& any : parse_needs(part))
-      require(name, *setting.value, sim::is_met(binding.plan, any, option.name, setting.node),
-              fmt::format("`{}` has no effect unless {}", option.name, needs_text(binding.system, any, option.name)),
-              severity);
-    severity = Severity::note;
-  }
+    return require(name, *setting.value, false, unused_feature_text(binding, option.name));
+  for (const AnyNeed& any : parse_needs(option.needs))
+    require(name, *setting.value, sim::is_met(binding.plan, any, option.name, setting.node),
+            fmt::format("`{}` has no effect unless {}", option.name, needs_text(binding.system, any, option.name)));
 }
 
 void SettingsReview::review_hardware(const Binding& binding) {
@@ -107,8 +111,7 @@ void SettingsReview::review_hardware(const Binding& binding) {
             R"("blocks" has no effect on unmodified binaries: only the thread that syncs blocks)");
     require(
         "blocks", *blocks, has_stall || is_inherited(binding, *blocks),
-        R"("blocks" has no effect without the fault "disk_stall": a sync that is only slow never blocks the process)",
-        Severity::note);
+        R"("blocks" has no effect without the fault "disk_stall": a sync that is only slow never blocks the process)");
   }
 }
 
@@ -137,8 +140,11 @@ void SettingsReview::review_expectation(const Binding& binding, const JsonValue&
                         quotable(path.key)));
 }
 
-void SettingsReview::add(const Binding& binding) {
+void SettingsReview::add(const Binding& binding, const Document& document) {
   if (given(binding.root, "origin") != nullptr) return;  // a saved failure has all the settings of its swarm
+  variant_ = document.variant;
+  for (const JsonMember& option : document.ignored_options)
+    require(option.key, option.value, is_inherited(binding, option.value), unused_feature_text(binding, option.key));
   for (const Binding::OptionSetting& setting : binding.option_settings) review_option(binding, setting);
   review_hardware(binding);
   review_workloads(binding);
@@ -148,16 +154,12 @@ void SettingsReview::add(const Binding& binding) {
   }
 }
 
-bool SettingsReview::has_error() const {
-  return std::ranges::any_of(requirements_,
-                             [](const Requirement& each) { return !each.is_met && each.severity != Severity::note; });
-}
-
-std::vector<ScenarioError> SettingsReview::findings() const {
+std::vector<ScenarioError> SettingsReview::findings(const std::optional<std::string>& variant) const {
   std::vector<ScenarioError> all;
   std::set<std::string> reported;
   for (const Requirement& each : requirements_)
-    if (!each.is_met && reported.insert(each.setting).second) all.push_back(each.finding);
+    if (!each.is_met && (!variant || each.variants.contains(*variant)) && reported.insert(each.setting).second)
+      all.push_back(each.finding);
   sort_stably(all, {}, &ScenarioError::line);
   return all;
 }

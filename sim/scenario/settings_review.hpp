@@ -2,36 +2,36 @@
 // so a setting is reported only if it lacks the same thing in all of them.
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/expand.hpp"
 
 namespace orrery::scenario {
 
 class SettingsReview {
  public:
   /// Adds one configuration of the file. REQUIRES: it was bound without errors.
-  void add(const Binding& binding);
-  /// One for each setting, in the order of the file.
-  [[nodiscard]] std::vector<ScenarioError> findings() const;
-  /// Whether a strict scenario is refused for them.
-  [[nodiscard]] bool has_error() const;
+  void add(const Binding& binding, const Document& document);
+  /// Configurations that are added from now on can only show that a setting has an effect.
+  void close() { is_closed_ = true; }
+  /// One for each setting, in the order of the file. With a `variant`, only the settings that it has.
+  [[nodiscard]] std::vector<ScenarioError> findings(const std::optional<std::string>& variant = {}) const;
 
  private:
-  /// A strict scenario that a release has accepted must still load, so a requirement that is newer is only a note.
-  enum class Severity : std::uint8_t { error_if_strict, note };
   struct Requirement {
     std::string setting;
     ScenarioError finding;
-    Severity severity;
     bool is_met = false;
+    std::set<std::string> variants{};  // that have the setting
   };
 
-  void require(const std::string& setting, const JsonValue& value, bool is_met, const std::string& message,
-               Severity severity = Severity::error_if_strict);
+  void require(const std::string& setting, const JsonValue& value, bool is_met, const std::string& message);
   void review_option(const Binding& binding, const Binding::OptionSetting& setting);
   void review_hardware(const Binding& binding);
   void review_workloads(const Binding& binding);
@@ -39,6 +39,8 @@ class SettingsReview {
 
   std::vector<Requirement> requirements_;
   std::map<std::string, std::size_t> positions_;  // in requirements_, by setting and message
+  std::string variant_;                           // of the configuration that is being added
+  bool is_closed_ = false;
 };
 
 }  // namespace orrery::scenario

@@ -18,7 +18,7 @@ namespace orrery::membership {
           .at_least(multiple_of(1, "round_trip")),
       option("indirect", &O::indirect, "number of members that are asked to probe indirectly; 0: none", 0, 100)
           .local_to(members)
-          .needing("; nodes>2/spares")
+          .needing("nodes>2/spares")
           .sensible(0, 5),
       option("suspicion", &O::suspicion,
              "how long a suspected member has to refute the suspicion before it is declared dead; 0: use "

@@ -140,17 +140,25 @@ std::string migrated_label(std::string_view label) {
   return converted.append(label);
 }
 
-void drop_removed_settings(JsonValue& scenario) {
+std::vector<JsonMember> drop_removed_settings(JsonValue& scenario) {
   if (JsonValue* const draw = scenario.members.value_of("draw")) draw->members.erase("window");
   JsonValue* const system = scenario.members.value_of("system");
   const JsonValue* const kind = system == nullptr ? nullptr : system->find("kind");
-  if (kind == nullptr) return;
-  JsonValue* const per_node = scenario.members.value_of("per_node");
-  for (const std::string_view option : sim::words_in(removed_options(kind->text))) {
-    system->members.erase(option);
-    if (per_node == nullptr) continue;
-    for (JsonMember& nodes : per_node->members) nodes.value.members.erase(option);
-  }
+  if (kind == nullptr) return {};
+  const std::string_view options = removed_options(kind->text);
+  const bool had_effect = kind->text == "programs";
+  std::vector<JsonMember> ignored;
+  const auto drop_from = [&](JsonValue& object) {
+    for (const std::string_view option : sim::words_in(options)) {
+      if (const JsonMember* const member = object.members.find(option); member != nullptr && !had_effect)
+        ignored.push_back(*member);
+      object.members.erase(option);
+    }
+  };
+  drop_from(*system);
+  if (JsonValue* const per_node = scenario.members.value_of("per_node"))
+    for (JsonMember& nodes : per_node->members) drop_from(nodes.value);
+  return ignored;
 }
 
 std::string_view old_spelling(std::string_view key) {

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/json_document.hpp"
@@ -27,7 +28,8 @@ namespace orrery::scenario {
 [[nodiscard]] std::string old_path(std::string_view path);
 
 /// Removes the settings that no longer exist. REQUIRES: the scenario is merged, because they depend on its system.
-void drop_removed_settings(JsonValue& scenario);
+/// Returns the options among them that never had an effect.
+std::vector<JsonMember> drop_removed_settings(JsonValue& scenario);
 
 /// Returns the old spelling of a key, which is `key` itself for most. Random choices, digests and the default IDs of
 /// faults are derived from this spelling, so that stored seeds repeat and stored campaigns resume.

@@ -155,10 +155,9 @@ void Arguments::repeatable(const char* name, std::vector<std::string>& into, con
   add(*app_, name, into, about).allow_extra_args(false)->take_all();
 }
 
-void Arguments::shorthand(const char* name, std::vector<std::string>& into, const std::string& value,
-                          const char* about) {
+void Arguments::ignored_flag(const char* name) {
   app_->add_flag_callback(
-      name, [&into, value] { into.push_back(value); }, about);
+      name, [] {}, "has no effect; accepted for older scripts");
 }
 
 void Arguments::shorthand(const char* name, std::vector<std::string>& into, const std::string& prefix,

@@ -44,8 +44,8 @@ class Arguments {
   /// One of `words`, which is appended to `into` after `prefix`. Declare it after any other option that sets `into`.
   void shorthand(const char* name, std::vector<std::string>& into, const std::string& prefix,
                  const std::vector<std::string>& words, const char* about);
-  /// A flag that appends `value` to `into`. Declare it after any other option that sets `into`.
-  void shorthand(const char* name, std::vector<std::string>& into, const std::string& value, const char* about);
+  /// A flag that is accepted and changes nothing.
+  void ignored_flag(const char* name);
   /// Calls `selected` when the command line names this command, before its arguments are parsed.
   void on_selected(std::function<void()> selected);
   /// One of some words, each of which stands for a value.

@@ -145,9 +145,7 @@ void add_changes(Arguments& command, Overrides& into) {
   command.repeatable("--set PATH=VALUE", into.set, "override a setting of the scenario; repeatable");
   command.shorthand("--expect", into.set, "expect=", {"pass", "any"},
                     "expect this outcome instead of the scenario's; `pass` makes a saved failure a regression test");
-  command.shorthand(
-      "--strict", into.set, "strict=true",
-      R"(as "strict": true in the scenario: a command that checks runs exits with status 4 if undecided)");
+  command.ignored_flag("--strict");
   command.repeatable("--sweep PATH=A,B", into.sweep,
                      "run the scenario once for each of these values of a setting; repeatable");
   command.repeatable("--mutant NAME", into.mutants,

@@ -55,7 +55,6 @@ struct CheckOptions {
   bool initial_unknown = false;
   bool json = false;
   bool weaker = false;
-  bool strict = false;
 };
 
 constexpr std::chrono::milliseconds kExplainFor{10'000};
@@ -458,13 +457,15 @@ void check_picture(const CheckOptions& options, std::size_t files) {
   check_output(options.diagram, OutputKind::diagram);
 }
 
-void print_check_verdict(Console& console, const Tally& all) {
-  if (all.verdict() == TestVerdict::violated) return;
-  const PassEvidence& evidence = all.evidence;
-  console.out << fmt::format("{}: {}\n", orrery::name_of(all.verdict()),
-                             evidence.faults_fired > 0
-                                 ? evidence_text(evidence)
-                                 : counted(evidence.operations_succeeded, "operation") + " succeeded");
+std::string reason_for_check_verdict(const Tally& all) {
+  if (all.verdict() == TestVerdict::undecided) return doubt_texts(all).at(0).obligation.doubt.reason;
+  if (all.verdict() == TestVerdict::violated) {
+    const std::vector<ListedObligation> failed = all.listed(ObligationState::failed);
+    return failed.size() == 1 ? "a history violates its model"
+                              : fmt::format("{} histories violate their model", failed.size());
+  }
+  if (all.evidence.faults_fired > 0) return evidence_text(all.evidence);
+  return counted(all.evidence.operations_succeeded, "operation") + " succeeded";
 }
 
 int check_command(Console& console, const CheckOptions& options) {
@@ -508,7 +509,8 @@ int check_command(Console& console, const CheckOptions& options) {
   }
   if (!unreadable.empty()) return bad_input;
   const Tally all = joined_tally(histories, unreadable);
-  if (!options.json) print_check_verdict(console, all);
+  if (!options.json)
+    console.out << fmt::format("{}: {}\n", opening_word(all.verdict()), visible(reason_for_check_verdict(all)));
   return exit_status_of(all);
 }
 
@@ -568,8 +570,7 @@ Action add_check(Program& program) {
   command.choice<ThemeName>("--theme", options->theme,
                             {{"light", ThemeName::light}, {"dark", ThemeName::dark}, {"print", ThemeName::print}},
                             "the diagram's color theme (default: light)");
-  command.flag("--strict", options->strict,
-               "exit with status 4 whenever the result is undecided, as when one kind of operation never succeeded");
+  command.ignored_flag("--strict");
   command.flag("--json", options->json, "print the report as JSON");
   return [options](Console& console) { return check_command(console, *options); };
 }

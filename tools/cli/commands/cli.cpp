@@ -104,11 +104,9 @@ int run_parsed(std::vector<std::string> words, Console& console) {
       fmt::format("{}: deterministic simulation testing for distributed systems. The same scenario and seed always "
                   "give the same run.",
                   program_name() == "orrery" ? "Orrery" : program_name() + ", a testbed built with Orrery"),
-      fmt::format(
-          "Exit status: 0 everything was as expected, 1 a failure was found, 2 invalid input or nothing selected,\n3 "
-          "an internal error in {} or nondeterminism, 4 undecided (check, explore, maelstrom, recheck), 130 "
-          "interrupted.",
-          program_name()),
+      fmt::format("Exit status: 0 passed, 1 a failure was found, 2 invalid input or nothing selected,\n3 an internal "
+                  "error in {} or nondeterminism, 4 undecided, 130 interrupted.",
+                  program_name()),
       "  orrery run scenarios/raft/leader-crash.json\n"
       "  orrery describe raft");
   Common common;

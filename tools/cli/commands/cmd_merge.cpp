@@ -20,7 +20,6 @@ struct MergeOptions {
   std::vector<std::string> files;
   std::string summary;
   std::string csv;
-  bool strict = false;
   bool json = false;
 };
 
@@ -49,7 +48,7 @@ Action add_merge(Program& program) {
   command.list("REPORT", options->files, "the report.json of each shard");
   command.option("--summary FILE", options->summary, "write a summary in Markdown");
   command.option("--csv FILE", options->csv, std::string(csv_help));
-  command.flag("--strict", options->strict, "exit with status 4 if the result is undecided, as for strict scenarios");
+  command.ignored_flag("--strict");
   command.flag("--json", options->json, "print the merged report as JSON, like fuzz --json");
   return [options](Console& console) { return merge_command(console, *options); };
 }

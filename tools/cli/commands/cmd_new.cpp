@@ -77,7 +77,6 @@ Json starter_scenario(const std::string& name, const System& system, bool has_sc
   json["about"] = "A server crashes and restarts. Describe here what the reader should look for.";
   json["//"] = fmt::format("`{0} describe NAME` explains a key or a fault, and `{0} describe {1}` explains the system",
                            program_name(), system.name);
-  json["strict"] = true;
   json["seed"] = 1;
   json["duration"] = "5s";
   json["recovery"] = "2s";

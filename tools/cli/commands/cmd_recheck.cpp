@@ -83,8 +83,7 @@ Action add_recheck(Program& program) {
   command.list("TARGET", options->selection.targets, "saved failures: FILE or DIR");
   command.repeatable("--set PATH=VALUE", options->selection.overrides.set,
                      "override a setting of the saved and the original scenario; repeatable");
-  command.shorthand("--strict", options->selection.overrides.set, "strict=true",
-                    R"(as "strict": true in the scenarios: their doubts leave the result undecided)");
+  command.ignored_flag("--strict");
   command.option("--confidence PERCENT", options->confidence, "how sure a pass must be, from 50 to 99 (default: 95)");
   command.option("--seeds N", options->seeds,
                  "how many seeds of the original scenario must pass, instead of --confidence");

@@ -118,7 +118,7 @@ void add_fuzz_options(Arguments& command, FuzzOptions& into) {
   command.option("--seed-memory MIB", into.seed_memory,
                  "the address space limit of each worker process (default: 4096)");
   command.flag("--no-baseline", into.no_baseline,
-               "do not begin with a run without faults, for a strict scenario that cannot work without its faults");
+               "do not begin with a run without faults, for a scenario that cannot work without its faults");
   command.flag("--no-shrink", into.no_shrink, "save failures without minimizing them");
   command.option("--shrink-time TIME", into.shrink_time,
                  "the time limit for minimizing each distinct failure, with --out (default: 60s)");

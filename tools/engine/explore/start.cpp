@@ -124,7 +124,7 @@ bool is_checkable_from_boot(const System& system, Json document, const Json& ite
 
 Json at_beginning(const Json& original, const sim::Plan& plan, std::vector<sim::WrittenClaim>& left_out) {
   Json document{{"orrery", 1}, {"name", "explored"}, {"about", "explored"}, {"pace", "steps"}, {"randomness", "quiet"}};
-  for (const char* key : {"strict", "system", "zones", "groups", "clock", "per_node", "mutants"})
+  for (const char* key : {"system", "zones", "groups", "clock", "per_node", "mutants"})
     if (original.contains(key)) document[key] = original[key];
   if (const Json order = order_in(original); !order.empty()) document["network"] = order;
   if (original.contains("disk") && original["disk"].contains("size"))

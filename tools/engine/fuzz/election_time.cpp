@@ -56,8 +56,7 @@ std::optional<Duration> written_election_time(const scenario::Scenario& scenario
 
 scenario::Scenario until_first_leader(const scenario::Scenario& scenario, Duration limit) {
   trace::Json file = scenario_json(scenario);
-  for (const char* const key : {"faults", "workload", "steps", "check", "expect", "recovery", "strict"})
-    file.erase(key);
+  for (const char* const key : {"faults", "workload", "steps", "check", "expect", "recovery"}) file.erase(key);
   for (const char* const key : {"count_from_setup", "final", "probes", "suites"}) file["system"].erase(key);
   file["duration"] = sim::text_of(limit);
   file["stop"] = "count(leader) > 0";

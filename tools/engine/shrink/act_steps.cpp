@@ -153,7 +153,7 @@ Json idle_client(std::string_view name, const std::string& operation) {
 
 Json file_for_rules(const Json& original, const sim::Plan& plan, const FaultRules& rules) {
   Json file{{"orrery", 1}, {"name", plan.name}, {"pace", "steps"}, {"randomness", "quiet"}};
-  for (const char* key : {"strict", "system", "zones", "groups", "mutants", "check"})
+  for (const char* key : {"system", "zones", "groups", "mutants", "check"})
     if (original.contains(key)) file[key] = original[key];
   if (rules.ordered) file["network"]["ordered"] = true;
   if (rules.any_order) {

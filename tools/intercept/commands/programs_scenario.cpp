@@ -251,7 +251,6 @@ ProgramsScenario programs_scenario(const std::string& name, const ProgramsPlan& 
   json["$schema"] = schema_name("programs");
   json["orrery"] = 1;
   json["name"] = name;
-  json["strict"] = true;
   // An application may have to wait until a lock or lease expires, commonly for 30 seconds. Idle time costs little.
   json["duration"] = plan.has_short_runs() ? short_duration(plan) : Json(plan.is_application() ? "90s" : "42s");
   json["recovery"] = plan.is_application() ? "50s" : "30s";

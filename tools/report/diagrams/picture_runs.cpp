@@ -10,9 +10,11 @@
 #include <fmt/ranges.h>
 
 #include "sim/plan/backend.hpp"
+#include "sim/plan/doubts.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/render/diagrams/default_view.hpp"
 #include "tools/render/events/text.hpp"
+#include "tools/report/runs/show_entries.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -120,7 +122,10 @@ PictureRuns picture_runs(const std::vector<scenario::Scenario>& scenarios, const
     spec.limits = limits_until(until);
     const sim::RunResult result = Executor(silent_process()).run(first_of(each), spec, {output}).result;
     // A diagram shows a violation, but not the other ways in which a run can go wrong.
-    if (!result.as_expected && !result.violation && until.empty() && console.verbosity >= 0)
+    const bool lacks_a_fault = std::ranges::any_of(result.remarks.obligations, [](const Obligation& own) {
+      return own.doubt.name == sim::doubts::fault.name && own.met == 0 && own.level != ObligationLevel::waived;
+    });
+    if ((!result.as_expected || lacks_a_fault) && !result.violation && until.empty() && console.verbosity >= 0)
       console.err << fmt::format("warning: {}: the run did not end as expected; `{} run` gives the reason\n",
                                  label_of(each.plan), program_name());
     recorder.add(each, spec, result);

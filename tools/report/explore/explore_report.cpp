@@ -46,12 +46,13 @@ std::string bounds_text(const SearchScope& scope) {
 }
 
 void write_found(Console& console, const ModelCheck& result, const FoundRun& found) {
+  const std::string what = found.ends_process ? "a " + found.claim : visible(found.claim) + " is violated";
+  console.out << fmt::format("{}: {} after {}{}\n", console.painted(Paint::bad, opening_word(TestVerdict::violated)),
+                             what, counted(found.steps, "step"),
+                             result.is_shortest ? "; no shorter run within these bounds fails" : "");
   if (result.rare)
     console.out << fmt::format("searching from seed {} at {}, where the reachability property {} was first reached:\n",
                                result.scope.seed, print_duration(result.scope.start), result.rare->property);
-  const std::string what = found.ends_process ? "a " + found.claim : visible(found.claim) + " is violated";
-  console.out << fmt::format("{} after {}{}\n", console.painted(Paint::bad, what), counted(found.steps, "step"),
-                             result.is_shortest ? "; no shorter run within these bounds fails" : "");
   for (const std::string& line : found.summary.key_events) console.out << fmt::format("  {}\n", line);
   console.out << fmt::format("  {}\n", visible(found.summary.ending));
 }
@@ -131,7 +132,8 @@ void write_model_check(Console& console, const ModelCheck& result) {
                                evidence_text(tally.evidence));
     return;
   } else if (tally.verdict() == TestVerdict::passed) {
-    console.out << console.painted(Paint::good, "no run within these bounds violates an invariant") << '\n';
+    console.out << console.painted(Paint::good, opening_word(TestVerdict::passed))
+                << ": no run within these bounds violates an invariant\n";
   } else {
     write_undecided(console, result, tally);
   }

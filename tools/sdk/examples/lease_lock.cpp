@@ -73,7 +73,8 @@ orrery::Test lock_test(bool bug) {
 
 TEST_CASE("fencing stops late writes") {
   CHECK(lock_test(false).fuzz());
-  CHECK(lock_test(false).explore({.timers = 2}));
+  // The model checker looks only for deadlocks, so liveness is left to the fuzzer.
+  CHECK(lock_test(false).dismiss("unchecked.liveness").explore({.timers = 2}));
 }
 
 TEST_CASE("a lease alone does not") {

@@ -60,13 +60,13 @@ orrery::Test commit_test(bool bug) {
   test.eventually("all decide", 1s, [](const orrery::Cluster& cluster) {
     return std::ranges::all_of(cluster.states<std::optional<bool>>(), &std::optional<bool>::has_value);
   });
-  test.sometimes("commits", [](Decision decision) { return decision.commit; });
   return test;
 }
 
 TEST_CASE("two-phase commit is atomic") {
-  CHECK(commit_test(false).fuzz());
-  CHECK(commit_test(false).explore({.crashes = 1, .timers = 0}));
+  CHECK(commit_test(false).sometimes("commits", [](Decision decision) { return decision.commit; }).fuzz());
+  // The model checker looks only for deadlocks, so liveness is left to the fuzzer.
+  CHECK(commit_test(false).dismiss("unchecked.liveness").explore({.crashes = 1, .timers = 0}));
 }
 
 TEST_CASE("a decision that is not on disk breaks it") {

@@ -144,7 +144,7 @@ Test& Test::scenario(std::string json) {
   return *this;
 }
 
-Test& Test::strict() { return scenario(R"({"strict": true})"); }
+Test& Test::strict() { return *this; }
 
 Test& Test::dismiss(const std::string& doubt) {
   std::vector<DoubtSpec> doubts(sim::doubts::all.begin(), sim::doubts::all.end());

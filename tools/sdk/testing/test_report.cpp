@@ -17,7 +17,7 @@ namespace orrery::tools {
 Report report_of_tally(const detail::TestDefinition& test, const Tally& tally, std::string_view origin,
                        std::string_view pass) {
   const TestVerdict verdict = tally.verdict();
-  Report report{.passed = exit_status_of(tally) == as_expected,
+  Report report{.passed = verdict == TestVerdict::passed,
                 .verdict = value_named<Report::Verdict>(name_of(verdict)).value(),
                 .evidence = fmt::format("{} fired, {} after a fault", counted(tally.evidence.faults_fired, "fault"),
                                         counted(tally.evidence.checks_after_fault, "check"))};
@@ -32,7 +32,7 @@ Report report_of_tally(const detail::TestDefinition& test, const Tally& tally, s
   for (const ListedObligation& each : tally.listed(ObligationState::open)) {
     report.doubts.push_back(each.doubt);
     report.doubts.back().remedy = sim::full_remedy(each.doubt, each.can_dismiss, sim::Audience::test);
-    if (!report.passed && !report.seed && each.doubt.kind == DoubtKind::unfinished) report.seed = each.seed;
+    if (!report.seed && each.doubt.kind == DoubtKind::unfinished) report.seed = each.seed;
   }
   std::ranges::stable_sort(report.doubts, {}, &Doubt::name);
   for (const auto& [warning, runs] : tally.warnings)

@@ -85,7 +85,7 @@ OptionValues with_plain_retries(OptionValues own) {
        option("bias", &B::bias,
               "with unequal weights: a backend's score is weight / (active requests + 1)^bias; from 0 to 4")
            .local_to("servers")
-           .needing("policy=least_request ; weight>1/slow_start.window")
+           .needing("policy=least_request weight>1/slow_start.window")
            .sensible(per_mille(0), per_mille(4000)),
        option("decay", &B::decay, "the time constant of the moving average of response times")
            .local_to("servers")

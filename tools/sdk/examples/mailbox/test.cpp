@@ -48,7 +48,7 @@ orrery::Task<> host(orrery::Node& node) {
 
 int main() {
   orrery::Test test("mailbox");
-  test.nodes("host", 2, host).faults({.reliable = {"host1"}}).strict();
+  test.nodes("host", 2, host).faults({.reliable = {"host1"}});
   test.always("once", [](Delivered letter, std::set<unsigned>& seen) { return seen.insert(letter.number).second; });
   const orrery::Report report = test.fuzz();
   std::cout << report;

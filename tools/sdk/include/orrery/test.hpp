@@ -63,7 +63,7 @@ struct ExploreLimits {
 struct [[nodiscard]] Report {
   enum class Verdict : std::uint8_t { passed, undecided, violated };
 
-  bool passed = false;                  ///< unless the test is strict, some undecided results pass too
+  bool passed = false;                  ///< an undecided result does not pass
   std::string text{};                   ///< all of the report, for people
   std::string violated{};               ///< the name of the property that failed, if one did
   std::optional<std::uint64_t> seed{};  ///< of the failing run
@@ -104,7 +104,7 @@ class Test {
   Test& duration(Duration time);
   /// Merges a JSON object over the scenario that the test generates.
   Test& scenario(std::string json);
-  /// An undecided result does not pass.
+  /// Has no effect; kept for older tests.
   Test& strict();
   /// Accepts a doubt, such as "evidence.faults", so that it no longer leaves a result undecided.
   Test& dismiss(const std::string& doubt);

@@ -51,7 +51,7 @@ std::string verdict_on(const scenario::Scenario& test, std::uint64_t seed) {
   if (result.outcome != sim::RunOutcome::pass)
     return fmt::format("{} {}", result.outcome == sim::RunOutcome::stuck ? "steps" : limits_claim, result.failure);
   for (const sim::ExpectationReport& expected : result.expectations)
-    if (!expected.ok && !expected.what.starts_with("fault "))
+    if (!expected.ok)
       return fmt::format("expect {}: expected {}, found {}", expected.what, expected.expected, expected.actual);
   return {};
 }
