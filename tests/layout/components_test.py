@@ -131,7 +131,7 @@ class InACheckout(unittest.TestCase):
     def test_a_scenario_in_a_pipe_survives_the_build(self):
         done = run("bash", "-c", '"$0" run <(echo "$1")', self.orrery, LOCK)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("A lock: pass, as expected  /dev/fd/63,", done.stdout)
+        self.assertIn("passed\n  scenario   A lock  /dev/fd/63,", done.stdout)
 
     def test_the_first_run_of_a_binary_is_the_same_as_later_ones(self):
         needs.seccomp(WHOLE)

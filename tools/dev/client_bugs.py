@@ -42,7 +42,7 @@ def failing_seeds(orrery: str, library: str, version: str, last: int) -> Iterato
              "--no-shrink", "--jobs", "1",
              "--set", f'system.environment.LIBRARIES="{{cwd}}/build-client-bugs/{version}"'],
             capture_output=True, text=True, check=False)
-        if ran.returncode not in (0, 1):
+        if ran.returncode not in (0, 1, 4):
             sys.exit(ran.stdout + ran.stderr)
         for failure in re.split(r"(?m)^failure: ", ran.stdout)[1:]:
             lines = failure.splitlines()

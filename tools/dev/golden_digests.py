@@ -64,7 +64,7 @@ def own_targets() -> list[str]:
 
 
 def results_of(orrery, options=(), filled=False, targets=(), folder="."):
-    """Returns {name: result} of one run over `targets`. Exit status 1 is a result too: some run was not as expected."""
+    """Returns {name: result} of one run over `targets`. Failed and undecided runs have results too."""
     targets = targets or own_targets()
     environment = dict(os.environ)
     if filled:
@@ -72,7 +72,7 @@ def results_of(orrery, options=(), filled=False, targets=(), folder="."):
     command = [orrery, "run", *targets, "--json", *options]
     done = subprocess.run(command, env=environment, stdout=subprocess.PIPE, check=False, cwd=folder)
     told = " ".join(["orrery", "run", *targets[:1], *(["..."] if len(targets) > 1 else []), "--json", *options])
-    if done.returncode not in (0, 1):
+    if done.returncode not in (0, 1, 4):
         raise BadRun(f"{told} ended with status {done.returncode}")
     try:
         return {name_of(result): result for result in json.loads(done.stdout)["results"]}

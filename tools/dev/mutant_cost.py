@@ -34,7 +34,7 @@ def main(checkout: pathlib.Path, first_seed: str, prefixes: tuple[str, ...]) -> 
         ran = subprocess.run([checkout / "build/tools/orrery", "fuzz", f"scenarios/{scenario}", "--mutant", mutant,
                               "--base", first_seed, "--seeds", str(SEEDS_MAX), "--max-failures", wanted,
                               "--jobs", "1", "--json"], cwd=checkout, capture_output=True, text=True, check=False)
-        if ran.returncode not in (0, 1):
+        if ran.returncode not in (0, 1, 4):
             sys.exit(ran.stderr)
         report = json.loads(ran.stdout)
         found = len(report["failures"])

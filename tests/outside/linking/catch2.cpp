@@ -15,6 +15,7 @@ struct Done {
 
 orrery::Report report_of(void (*assertion)()) {
   orrery::Test test("assertions");
+  test.faults(orrery::Faults::none()).dismiss("evidence.faults");
   test.always("any", [](Done) { return true; }).node("a", [assertion](orrery::Node& node) -> orrery::Task<> {
     assertion();
     co_return node.observe(Done{});

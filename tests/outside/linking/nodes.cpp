@@ -40,7 +40,7 @@ bool simulates() {
 
 bool refuses() {
   orrery::Test test("refused");
-  test.strict().node("a", [](orrery::Node&) -> orrery::Task<> { co_return std::thread([] {}).join(); });
+  test.node("a", [](orrery::Node&) -> orrery::Task<> { co_return std::thread([] {}).join(); });
   const orrery::Report report = test.run();
   return expect(!report && report.text.find("a starts a thread") != std::string::npos, report);
 }

@@ -189,9 +189,12 @@ TEST_CASE("an eventually claim whose bound passes without an event is judged at 
   CHECK(result.violation->claim == "never_so");
 }
 
-TEST_CASE("a fault that never fired makes the run not as expected; with a chance it may stay away") {
+TEST_CASE("a fault that never fired is a doubt; with a chance it may stay away") {
   const auto never = plan_of(R"("faults": [{"id": "f", "when": "count(servers) == 9", "crash": "n1"}])");
-  CHECK(!sim::run(never, 1).as_expected);
+  const sim::RunResult missed = sim::run(never, 1);
+  const auto owed = std::ranges::find(missed.remarks.obligations, "fault:f", &Obligation::id);
+  REQUIRE(owed != missed.remarks.obligations.end());
+  CHECK((owed->met == 0 && owed->level == ObligationLevel::wanted && owed->doubt.name == "unchecked.fault"));
   const auto perhaps = plan_of(R"("faults": [{"id": "f", "chance": 0.5, "at": "1s", "crash": "n1", "for": "1s"}])");
   std::set<std::uint64_t> fired;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {

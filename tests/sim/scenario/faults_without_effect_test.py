@@ -27,7 +27,7 @@ LASTING = [
 class FaultsWithoutEffect(Commands):
     def counts(self, *faults, **rest):
         """How often the last fault fired, and how often it was skipped."""
-        self.write({"name": "x", "strict": True, "duration": "3s", "system": {"kind": "raft", "nodes": 3},
+        self.write({"name": "x", "duration": "3s", "system": {"kind": "raft", "nodes": 3},
                     "workload": [{"kind": "kv", "rate": "20/s"}], "budget": "none", "faults": list(faults),
                     "check": ["raft.election_safety", "!unchecked.fault", "!evidence.faults", "!evidence.checks"],
                     **rest})
@@ -42,10 +42,6 @@ class FaultsWithoutEffect(Commands):
         report = json.loads(self.call("fuzz", PAUSE_DEAD, "--seeds", "1..2", "--jobs", "1", "--json", status=4).stdout)
         (result,) = report["results"]
         self.assertEqual([(each["fired"], each["skipped"]) for each in result["faults"]], [(2, 0), (0, 2)])
-
-    def test_without_strict_mode_its_status_is_still_0(self):
-        self.result(PAUSE_DEAD, "--set", "strict=false")
-        self.call("fuzz", PAUSE_DEAD, "--set", "strict=false", "--seeds", "1..2", "--jobs", "1")
 
     def test_a_lasting_fault_fires_only_if_its_node_runs_meanwhile(self):
         for fault in [*LASTING, {"crash": "n1"}]:
@@ -89,8 +85,7 @@ class FaultsWithoutEffect(Commands):
 
     def test_each_occurrence_counts_once_toward_times(self):
         fault = {"every": "300ms", "times": 8, "pause": "n1", "for": "10ms"}
-        for strict in (True, False):
-            self.assertEqual(self.counts(DOWN, fault, strict=strict), (5, 3))
+        self.assertEqual(self.counts(DOWN, fault), (5, 3))
 
     def test_a_step_without_effect_is_still_taken(self):
         self.assertEqual(self.counts(steps=[{"crash": "n1"}, {"pause": "n1"}]), SKIPPED)

@@ -29,9 +29,10 @@ class Commands(unittest.TestCase):
         (self.directory / name).write_text(json.dumps(scenario))
 
     def call(self, *arguments, status=0):
+        """A `status` of None accepts passed and undecided."""
         ran = subprocess.run([pathlib.Path(sys.argv[1]).resolve(), *arguments], cwd=self.directory,
                              capture_output=True, text=True, check=False, timeout=300)
-        self.assertEqual(ran.returncode, status, ran.stdout + ran.stderr)
+        self.assertIn(ran.returncode, (0, 4) if status is None else (status,), ran.stdout + ran.stderr)
         return ran
 
     def result(self, *arguments, status=0):
@@ -40,18 +41,37 @@ class Commands(unittest.TestCase):
 
 class WithoutEffect(Commands):
     @components
-    def test_a_setting_without_effect_is_noted_and_refused_if_strict(self):
+    def test_a_setting_without_effect_is_a_doubt(self):
         for patch, reason in (
                 ({"system.drift_bound": 0.1}, "`drift_bound` has no effect unless `reads` is lease"),
                 ({"per_node": {"c1": {"pre_vote": True}}}, 'only the nodes in "servers" use it'),
                 ({"system.kind": "failover", "per_node": {"n1": {"shards": 1}}}, "all nodes share it"),
                 ({"network": {"queue": "10B"}}, 'without "bandwidth"'),
                 ({"network": {"ordered": True, "duplicate": 0.1}}, 'on "ordered" links'),
+                ({"system.kind": "raft-lock", "workload": [], "system.sessions_max": 9},
+                 "`sessions_max` has no effect"),
                 ({"expect": [{"if": {"system.node": 3}, "state": {"n1.term": 99}}]}, 'unknown path "system.node"')):
             with self.subTest(reason):
                 self.write({**RAFT, **patch})
-                self.assertIn(reason, self.call("run", "s.json").stderr)
-                self.assertRegex(self.call("run", "s.json", "--strict", status=2).stderr, r"s\.json:1:\d+: ")
+                ran = self.call("run", "s.json", "--json", status=4)
+                self.assertRegex(ran.stderr, r"s\.json:1:\d+: ")
+                doubts = json.loads(ran.stdout)["results"][0]["doubts"]
+                self.assertIn(reason, "".join(each["reason"] for each in doubts if each["name"] == "unchecked.setting"))
+
+    def test_only_the_variant_with_the_setting_is_undecided_unless_it_accepts_that(self):
+        self.write({**RAFT, "variants": {"a": {}, "b": {"system.drift_bound": 0.1}}})
+        results = json.loads(self.call("run", "s.json", "--json", status=4).stdout)["results"]
+        self.assertEqual([each["verdict"] for each in results], ["passed", "undecided"])
+        self.call("run", "s.json", "--set", 'check=["raft", "!unchecked.setting"]')
+
+    def test_the_command_line_may_turn_off_what_a_setting_needs(self):
+        self.write({**RAFT, "system.drift_bound": 0.1, "system.reads": "lease"})
+        self.assertEqual(self.call("run", "s.json", "--set", "system.reads=log").stderr, "")
+
+    def test_strict_is_accepted_and_changes_nothing(self):
+        self.write({**RAFT, "strict": False})
+        ran = self.call("fuzz", "s.json", "--seeds", "1", "--strict", "--json", status=4)  # it has no faults
+        self.assertEqual(json.loads(ran.stdout)["overrides"], [])
 
     def test_an_effect_in_one_configuration_is_enough(self):
         for patch, target in (({"variants": {"a": {}, "b": {"system.reads": "lease"}}}, "s.json#a"),
@@ -60,13 +80,13 @@ class WithoutEffect(Commands):
                               ({"per_node": {"n2": {"reads": "lease"}}}, "s.json")):
             with self.subTest(str(patch)):
                 self.write({**RAFT, "system.drift_bound": 0.1, **patch})
-                self.call("validate", target, "--strict")
+                self.assertNotIn("no effect", self.call("validate", target).stderr)
 
     def test_a_base_file_and_an_unset_path_are_accepted(self):
         self.write({**RAFT, "system.drift_bound": 0.1}, "_base.json")
         self.write({"extends": "_base.json",
                     "expect": [{"if": {"system.pre_vote": True, "network.loss": 0.1}, "state": {"n1.term": 99}}]})
-        self.call("validate", "s.json", "--strict")
+        self.assertEqual(self.call("validate", "s.json").stderr, "")
 
     def test_an_error_in_per_node_is_reported_there(self):
         self.write({**RAFT, "per_node": {"n1": {"heartbeat": "60ms"}, "n2": {"heartbeat": "9s"}}})
@@ -76,16 +96,15 @@ class WithoutEffect(Commands):
         self.write(RAFT)
         for flags in (["--base", "500"], ["--shrink-time", "1s"]):
             fuzz = ["fuzz", "s.json", "--seeds", "1..2", *flags]
-            self.assertIn(flags[0] + " has no effect", self.call(*fuzz).stderr)
-            self.call(*fuzz, "--strict", status=2)
-        self.assertNotIn("no effect", self.call("fuzz", "s.json", "--seeds", "2", "--base", "500").stderr)
+            self.assertIn(flags[0] + " has no effect", self.call(*fuzz, status=4).stderr)  # it has no faults
+        self.assertNotIn("no effect", self.call("fuzz", "s.json", "--seeds", "2", "--base", "500", status=4).stderr)
         self.assertIn("--system has no effect", self.call("new", "--project", "p", "--system", "redlock").stderr)
 
 
 class Deadlines(Commands):
     def test_the_deadline_follows_the_options_unless_it_is_given(self):
         self.write({**RAFT, **SLOW_RAFT, "duration": "60s"})
-        self.assertIn("election_timeout 20s", self.result("s.json", "--strict")["deadlines"][0]["sum"])
+        self.assertIn("election_timeout 20s", self.result("s.json")["deadlines"][0]["sum"])
         self.write({**RAFT, **SLOW_RAFT, "duration": "60s", "check": [{"property": "raft", "within": "5s"}]})
         self.assertIn("within 5s", self.call("run", "s.json", status=1).stdout)
 
@@ -95,7 +114,7 @@ class Deadlines(Commands):
 
     def test_a_run_that_is_too_short_is_undecided(self):
         self.write({**RAFT, **SLOW_RAFT, "duration": "8s", "workload": []})
-        self.assertIn("election_timeout 20s", self.call("run", "s.json", "--strict", status=4).stdout)
+        self.assertIn("election_timeout 20s", self.call("run", "s.json", status=4).stdout)
 
     def test_the_deadline_starts_when_the_last_delayed_message_arrives(self):
         self.write({**RAFT, "duration": "9s", "network": {"latency": "1ms"},
@@ -114,9 +133,9 @@ class Generator(Commands):
             scenario = self.resolved("generated:raft", seed)
             self.assertNotIn("generate", scenario)
             self.write(scenario)
-            self.call("validate", "s.json", "--strict")
-            digest = self.result("s.json")["digest"]
-            self.assertEqual(digest, self.result("generated:raft", "--seed", str(seed))["digest"])
+            self.assertNotIn("no effect", self.call("validate", "s.json").stderr)
+            digest = self.result("s.json", status=None)["digest"]
+            self.assertEqual(digest, self.result("generated:raft", "--seed", str(seed), status=None)["digest"])
             digests.add(digest)
         self.assertEqual(len(digests), 8)
 

@@ -48,21 +48,23 @@ class OutsideTheRange(Commands):
     SHORT_TIMEOUT = "the default `per_node_timeout` of 50ms is below the round trip of 92ms"
 
     def test_a_default_below_the_round_trip_heads_the_doubt(self):
-        self.assertIn("evidence.load: " + self.SHORT_TIMEOUT, self.call("run", "redlock-regions.json").stdout)
-        reasons = [each["reason"] for each in self.results("redlock-regions.json")[0]["doubts"]]
+        text = self.call("run", "redlock-regions.json", status=4).stdout
+        self.assertTrue(text.startswith("undecided: " + self.SHORT_TIMEOUT), text)
+        reasons = [each["reason"] for each in self.results("redlock-regions.json", status=4)[0]["doubts"]]
         self.assertEqual(sum(self.SHORT_TIMEOUT in each for each in reasons), 1)
         for flags in ([], ["--json"]):
-            ran = self.call("fuzz", "redlock-regions.json", "--seeds=5", *flags, status=1)
+            ran = self.call("fuzz", "redlock-regions.json", "--seeds=5", *flags, status=4)
             self.assertIn(self.SHORT_TIMEOUT, ran.stdout)
 
     def test_the_suggested_value_works(self):
-        self.assertIn("at least 276ms", self.call("run", "redlock-regions.json").stdout)
+        self.assertIn("at least 276ms", self.call("run", "redlock-regions.json", status=4).stdout)
         [result] = self.results("redlock-regions.json", {"system.per_node_timeout": "276ms"})
         self.assertEqual(result["verdict"], "passed")
 
     def test_a_fixed_election_timeout_is_named_first(self):
-        [doubt] = self.call("run", "fixed-timeout.json", status=4).stdout.split("  doubt  ")[1:]
-        self.assertRegex(doubt, r"^ +\S+ `election_timeout` of 1s needs a range such as 1s\.\.2s")
+        text = self.call("run", "fixed-timeout.json", status=4).stdout
+        self.assertEqual(text.count("  doubt  "), 1)
+        self.assertRegex(text, r"^undecided: `election_timeout` of 1s needs a range such as 1s\.\.2s")
 
     def test_a_violated_liveness_property_has_it_as_a_warning(self):
         self.assertIn("needs a range", self.warnings("fixed-timeout.json", {"faults": []}, status=1))
@@ -96,8 +98,7 @@ class OutsideTheRange(Commands):
 
 class WithoutEffect(Commands):
     def assert_noted(self, file, settings, note):
-        """A release has accepted the file, so it must load even though it is strict."""
-        self.assertIn(note, self.call("validate", file, *changes({"strict": True, **settings})).stderr)
+        self.assertIn(note, self.call("validate", file, *changes(settings)).stderr)
 
     def test_a_disk_blocks_only_when_it_stalls(self):
         self.assert_noted("slow-fsync.json", {}, '"blocks" has no effect without the fault "disk_stall"')
@@ -184,7 +185,7 @@ class LockJobs(Commands):
     def test_every_lock_service_runs_jobs(self):
         for system, kind in (("redlock", "locks"), ("raft-lock", "mixed-locks"), ("session-lock", "shared-locks")):
             with self.subTest(system):
-                settings = {**self.JOB, "strict": False, "system": {"kind": system, "lease": None},
+                settings = {**self.JOB, "system": {"kind": system, "lease": None},
                             "workload.w.kind": kind}
                 self.assertEqual(self.results("lock-think.json", settings)[0]["verdict"], "passed")
 

@@ -147,7 +147,7 @@ struct OneNode final : WorldView {
   [[nodiscard]] Lsn truly_durable(NodeId) const override { return {}; }
 };
 
-/// Of a strict scenario whose node prints the lines.
+/// Of a scenario whose node prints the lines.
 TestVerdict verdict_of_run(const Lines& lines, std::string_view model) {
   programs::Config config;
   config.options.history = model;
@@ -173,7 +173,7 @@ TestVerdict verdict_of_run(const Lines& lines, std::string_view model) {
 
 /// Input that is refused as malformed or ambiguous counts as undecided.
 TestVerdict verdict_of_check(const std::string& text) {
-  const int status = testbed({}, {"check", "-", "--strict"}, text).status;
+  const int status = testbed({}, {"check", "-"}, text).status;
   REQUIRE(status != 3);
   return status == 0 ? TestVerdict::passed : status == 1 ? TestVerdict::violated : TestVerdict::undecided;
 }

@@ -51,6 +51,7 @@ TEST_CASE("a cycle is reported step by step, with the source lines of each step"
     T2 (lines 2 and 5, process 1): read 2 [], append 1 1
     T1 -rw-> T2: T1 read key 1 = [], and missed that T2 appended 1 to key 1; lines 4, 5
     T2 -rw-> T1: T2 read key 2 = [], and missed that T1 appended 1 to key 2; lines 5, 4
+failed: a history violates its model
 )");
 }
 
@@ -73,13 +74,12 @@ TEST_CASE("a model is undecided if the history lacks the order that it requires"
 {:type :ok :f :txn :value [[:r 1 []] [:r 2 []]]}
 {:type :ok :f :txn :value [[:r 1 [1]] [:r 2 [1]]]}
 )";
-  const Ran ran = checked(stale_read, {"--strict"});
+  const Ran ran = checked(stale_read);
   CHECK(ran.status == 4);
   CHECK(says(ran.out, "the real-time order of strict-serializable was not checked"));
-  CHECK(checked(stale_read, {"--strict", "--isolation", "strong-session-serializable"}).status == 4);
-  CHECK(checked(stale_read, {"--strict", "--isolation", "serializable"}).status == 0);
-  CHECK(checked(stale_read).status == 0);
-  CHECK(checked(write_skew, {"--strict", "--isolation", "strong-snapshot-isolation"}).status == 0);
+  CHECK(checked(stale_read, {"--isolation", "strong-session-serializable"}).status == 4);
+  CHECK(checked(stale_read, {"--isolation", "serializable"}).status == 0);
+  CHECK(checked(write_skew, {"--isolation", "strong-snapshot-isolation"}).status == 0);
 }
 
 TEST_CASE("a session model is undecided if only some transactions name their process") {
@@ -87,11 +87,11 @@ TEST_CASE("a session model is undecided if only some transactions name their pro
 {:type :ok :f :txn :value [[:r 1 []] [:r 2 []]]}
 {:type :ok :f :txn :process 0 :value [[:r 1 [1]] [:r 2 [1]]]}
 )";
-  const Ran ran = checked(partly, {"--strict", "--isolation", "strong-session-serializable"});
+  const Ran ran = checked(partly, {"--isolation", "strong-session-serializable"});
   CHECK(ran.status == 4);
   CHECK(says(ran.out, "was not checked for 1 of 3 transactions"));
   CHECK(says(ran.out, "strongest models satisfied: serializable\n"));
-  CHECK(checked(partly, {"--strict", "--isolation", "serializable"}).status == 0);
+  CHECK(checked(partly, {"--isolation", "serializable"}).status == 0);
 }
 
 TEST_CASE("transactions are read in every notation of histories") {

@@ -180,7 +180,7 @@ TEST_CASE("list invariants omits liveness and reachability properties") {
 TEST_CASE("run and fuzz print the verdict first, and list what was not exercised only with -v") {
   const std::string file = "scenarios/raft/leader-crash.json";
   const std::string run = orrery({"run", file}).out;
-  CHECK(run.starts_with("Leader crash and re-election: pass, as expected"));
+  CHECK(run.starts_with("passed\n  scenario   Leader crash and re-election"));
   CHECK_FALSE(has(run, "not exercised"));
   CHECK_FALSE(has(run, "raft.vote_not_withheld"));
   CHECK(has(orrery({"run", file, "-v"}).out, "not exercised by this run: raft."));

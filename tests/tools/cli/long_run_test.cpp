@@ -198,7 +198,7 @@ TEST_CASE("of several runs it is told how many did what") {
   REQUIRE(broken < 40);
   CHECK(result.at("expectations").at(0).at("runs_missed") == 40 - broken);
   const Ran ran = orrery({"run", file});
-  CHECK(has(ran.out, fmt::format("violation in {} of 40 runs, NOT as expected", broken)));
+  CHECK(has(ran.out, fmt::format("and there is none ({} of 40 runs failed)", 40 - broken)));
   CHECK(has(ran.out, fmt::format("got pass (in {} of 40 runs, first with seed ", 40 - broken)));
 }
 

@@ -36,7 +36,7 @@ Json series_of(const std::string& duration, const std::string& interval) {
 TEST_CASE("the header of a trace names the metrics with the thresholds of this run, set or not" * tier::components()) {
   const Folder folder;
   const std::string file = folder.at("t.jsonl");
-  REQUIRE(orrery({"run", watched, "--until", "1s", "--trace", file}).status == 0);
+  REQUIRE(orrery({"run", watched, "--until", "1s", "--trace", file}).status == 4);
   const std::string text = text_of(file);
   const Json gauges = Json::parse(text.substr(0, text.find('\n'))).at("gauges");
   CHECK(gauges.at("sampled") == "Sampled");

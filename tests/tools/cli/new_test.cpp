@@ -41,7 +41,6 @@ TEST_CASE("a new scenario of any system passes, in the layout of fmt, and its fa
     CHECK(results.at(0).at("faults").empty());
     CHECK(results.at(1).at("faults").at(0).at("fired") == 1);
     for (const auto& result : results) CHECK(result.at("outcome") == "pass");
-    CHECK(nlohmann::json::parse(text).at("strict") == true);
     CHECK(folder.has(nlohmann::json::parse(text).at("$schema").get<std::string>()));
     const Ran fuzzed = orrery({"fuzz", file, "--seeds", "1"});
     CHECK_MESSAGE(fuzzed.status == 0, fuzzed.out);

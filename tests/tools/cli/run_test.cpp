@@ -45,7 +45,8 @@ TEST_CASE("a good scenario: status 0 and a few lines") {
   const Ran ran = orrery({"run", folder.write("echo.json", echo_scenario)});
   CHECK(ran.status == 0);
   CHECK(ran.err.empty());
-  for (const char* part : {"Echo: pass, as expected", " 1 passed", "operations"}) CHECK(has(ran.out, part));
+  for (const char* part : {"  scenario   Echo  ", "operations"}) CHECK(has(ran.out, part));
+  CHECK(ran.out.starts_with("passed\n"));
   CHECK_FALSE(has(ran.out, "digest"));
   CHECK_FALSE(has(ran.out, "\x1b["));
 }
@@ -78,7 +79,8 @@ TEST_CASE("a finding: status 1, the evidence, and the command that reproduces it
   const std::string file = folder.write("broken.json", broken_scenario);
   const Ran ran = orrery({"run", file});
   CHECK(ran.status == 1);
-  CHECK(has(ran.out, "of 8 runs, NOT as expected"));
+  CHECK(ran.out.starts_with("failed: echo.remembers is violated ("));
+  CHECK(has(ran.out, " of 8 runs failed)\n"));
   CHECK(has(ran.out, "echo.remembers at "));
   CHECK(has(ran.out, " acknowledged "));
   const std::string command = last_line(ran.out);
@@ -390,16 +392,17 @@ TEST_CASE("of a part of a run nothing is judged that only its end can tell") {
   for (const char* until : {"3", "10ms", "500ms"}) {
     CAPTURE(until);
     const Ran part = orrery({"run", file, "--until", until});
-    CHECK_MESSAGE(part.status == 0, part.out);
-    CHECK(has(part.out, "unchecked.end: the run was stopped early, so the checks at its end were skipped"));
+    CHECK_MESSAGE(part.status == 4, part.out);
+    CHECK(part.out.starts_with("undecided: the run was stopped early, so the checks at its end were skipped"));
+    CHECK(has(part.out, "unchecked.end"));
   }
   CHECK(results_of(orrery({"run", file, "--until", "10ms", "--json"})).at(0).at("cut_short") == true);
   CHECK(results_of(orrery({"run", file, "--until", "1s", "--json"})).at(0).at("cut_short") == false);
   const std::string worst = folder.write("worst.json", expecting_the_worst());
-  CHECK(orrery({"run", worst, "--until", "10ms"}).status == 0);
+  CHECK(orrery({"run", worst, "--until", "10ms"}).status == 4);
   const std::string broken = folder.write("broken.json", broken_scenario);
   CHECK(orrery({"run", broken}).status == 1);
-  CHECK(orrery({"run", broken, "--until", "10ms"}).status == 0);
+  CHECK(orrery({"run", broken, "--until", "10ms"}).status == 4);
   CHECK(orrery({"run", broken, "--until", "999ms"}).status == 1);
 }
 
@@ -451,7 +454,7 @@ TEST_CASE("a run of more events than allowed hangs") {
   CHECK(has(result.at("failures").at(0), "5000"));
   CHECK(result.at("reproduce").get<std::string>().ends_with("--seed 1 --events 5000"));
   CHECK(orrery({"run", file, "--events", "0"}).status == 2);
-  CHECK(orrery({"run", file, "--events", "5000", "--until", "4000"}).status == 0);
+  CHECK(orrery({"run", file, "--events", "5000", "--until", "4000"}).status == 4);
 }
 
 TEST_CASE("an expected violation is as expected, and -x stops at the first that is not") {

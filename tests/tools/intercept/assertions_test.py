@@ -84,6 +84,7 @@ class Assertions(ScenarioRuns):
         self.passes({**node(printed("reachable", "v1.2 starts")), **names}, expect={"sometimes": "assert: v1.2 starts"})
 
     def test_a_mistake_in_an_assertion_is_no_pass(self) -> None:
+        self.promoted = ("invalid_assertion",)
         for line, message in (
             (printed("alwyas", "a", holds=False), "to be always"),
             (printed("always", "a"), "true or false"),
@@ -117,19 +118,21 @@ class Assertions(ScenarioRuns):
         ):
             with self.subTest(kind=kind, must_hit=must_hit, hit=hit, condition=condition):
                 self.write(node(sent(kind, must_hit, hit, condition)))
-                text, report = self.fuzz("1..1", "--no-shrink", status=0 if outcome == "pass" else 1)
+                text, report = self.fuzz("1..1", "--no-shrink", status=1 if outcome == "violation" else 4)  # no faults
+                doubts = {each["name"] for each in report["results"][0]["doubts"]}
+                self.assertEqual("unchecked.assertion" in doubts, outcome == "shortfall")
                 self.assertEqual("a.go:7 in main" in text, outcome == "violation")
                 self.assertEqual(len(report["groups"]), outcome == "violation")
 
     def test_a_campaign_says_how_often_one_was_evaluated(self) -> None:
         self.write(node(f"if {COIN}; then {printed('always', 'a', holds=True)}; fi"), check=["programs", "assert: a"])
-        text, report = self.fuzz("1..12", status=0)
+        text, report = self.fuzz("1..12", status=4)
         (own,) = [each for each in report["results"][0]["obligations"] if each["id"] == "property:assert: a"]
         self.assertTrue(0 < own["runs_met"] < 12)
         self.assertEqual(own["runs_unmet"], 12 - own["runs_met"])
         self.assertNotIn("confidence", text)  # there are no faults
         self.write(node("true"), check=["programs", "assert: a"])
-        text, _ = self.fuzz("1..2", status=1)
+        text, _ = self.fuzz("1..2", status=4)
         self.assertIn('the assertion "a" was never evaluated', text)
         self.assertNotIn("confidence", text)
 
@@ -162,7 +165,7 @@ class Failures(ScenarioRuns):
             faults=[{"every": "2s", "pause": "db", "for": "100ms"}],
             budget={"nodes": 1},
         )
-        text, report = self.fuzz("1..2", status=1)
+        text, report = self.fuzz("1..2", "--no-baseline", status=1)
         (group,) = report["groups"]
         self.assertNotIn("\x1b", text)
         self.assertEqual(group["failure"]["claim"], "assert: " + name)
@@ -174,7 +177,7 @@ class Failures(ScenarioRuns):
         failure = ET.parse(self.directory / "out" / "junit.xml").find(".//failure")
         self.assertIn('{"id":"t17"}', failure.get("message"))
         self.assertIn("db | saved", failure.text)
-        self.call("fuzz", "s.json", "--seeds", "1..2", "--known", "out", status=0)
+        self.call("fuzz", "s.json", "--seeds", "1..2", "--known", "out", "--no-baseline", status=0)
 
     def test_a_kept_failure_is_a_regression_test(self) -> None:
         script = self.directory / "audit.sh"

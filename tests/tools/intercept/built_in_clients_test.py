@@ -141,6 +141,7 @@ class BuiltInClients(ScenarioRuns):
                 self.assertEqual(len(self.times("| got")), requests)
 
     def test_the_time_to_answer_counts_from_the_first_request(self) -> None:
+        self.promoted = ("no_answers",)
         self.passes(parrot("+OK\r\n"), workload=script(("put a 1", "n1", "ok")))
         silent = {**parrot(""), "timeout": "6s"}
         violation = self.violates("programs.answers", silent, workload=script(("put a 1", "n1", "unknown")),

@@ -52,8 +52,10 @@ def system(request, first, later=None, timeout=1, pause=0.3, drivers="d"):
 
 
 class ClientAnswers(ScenarioRuns):
+    promoted = ("no_answers", "port_closed")
+
     def warnings(self, programs, **more):
-        return " ".join(self.passes(programs, **KILL, **more).get("warnings", []))
+        return " ".join(self.violates_nothing(programs, **KILL, **more).get("warnings", []))
 
     def evidence(self, programs):
         return self.violates(ANSWERS, programs, **KILL)["evidence"]
@@ -99,7 +101,7 @@ class ClientAnswers(ScenarioRuns):
         self.assertIn("never answered the last", self.warnings(system("c.send(b'?')", ECHO, HANG, timeout=None)))
 
     def test_a_request_may_take_as_long_as_earlier_ones(self):
-        self.passes(system(GET, f"time.sleep(7); {WHOLE}", timeout=None), duration="14s")
+        self.violates_nothing(system(GET, f"time.sleep(7); {WHOLE}", timeout=None), duration="14s")
 
     def test_a_server_that_speaks_first(self):
         self.assertFalse(self.warnings(system("pass", "c.send(b'220 ready')")))
@@ -114,7 +116,7 @@ class ClientAnswers(ScenarioRuns):
 
     def test_a_listener_on_port_0_comes_back_on_another_port(self):
         listens = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 0)); time.sleep(99)'"
-        self.passes({"nodes": {"n1": listens}}, **KILL)
+        self.violates_nothing({"nodes": {"n1": listens}}, **KILL)
         self.violates("programs.comes_back", {"nodes": {"n1": f"[ -e f ] && sleep 99; touch f; {listens}"}}, **KILL)
 
 

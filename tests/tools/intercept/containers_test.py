@@ -297,6 +297,7 @@ class Files(ImageRuns):
         self.assertEqual(list(outside.iterdir()), [])
 
     def test_a_unix_socket_in_a_shared_volume_is_reported(self) -> None:
+        self.promoted = ("unsupported_call",)
         image = self.image([self.compiled("container_probe")], Entrypoint=["container_probe"])
         violation = self.violates("programs.calls_known", {
             "images": {"n1, client": image}, "volumes": {"/sockets": "sockets"}, "nodes": {"n1": "listen /sockets/s"},

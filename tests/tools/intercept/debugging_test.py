@@ -266,7 +266,7 @@ class Debugging:
         pdb = self.terminal("run", "--terminal", "n1")
         pdb.type("", r"\(Pdb\) ")
         pdb.type("p total + 2\n", r"312\s+\(Pdb\) ")
-        pdb.type("c\n", "pass, as expected")
+        pdb.type("c\n", "passed")
         self.assertEqual(pdb.process.wait(60), 0)
 
     def test_a_terminal_that_is_not_read_does_not_change_the_run(self) -> None:

@@ -59,6 +59,7 @@ class PythonPrograms(ScenarioRuns):
 
 
 class Answers(PythonPrograms):
+    promoted = ("no_answers",)
     PAUSE = ({"at": "2s", "pause": "web", "for": "2s"},)
 
     @staticmethod
@@ -72,7 +73,7 @@ class Answers(PythonPrograms):
 
     def test_a_client_that_is_answered_passes(self) -> None:
         for group in ("nodes", "drivers"):
-            claims = self.passes(self.system("0 404", group=group), faults=self.PAUSE)["claims"]
+            claims = self.violates_nothing(self.system("0 404", group=group), faults=self.PAUSE)["claims"]
             self.assertEqual([each["status"] for each in claims if each["name"] == "programs.answers"], ["held"])
 
     def test_a_client_that_is_not_answered_after_the_faults(self) -> None:
@@ -88,20 +89,20 @@ class Answers(PythonPrograms):
             self.assertIn("not served again within 5s", violation["evidence"])
         patient = ["programs", {"claim": "programs.answers", "within": "9s"}]
         for rest in ({"check": patient}, {"faults": [{"at": "7s", "pause": "web", "for": "1s"}]}):
-            self.assertIn("requests failed", str(self.passes(self.system("2 500"), **rest)["warnings"]))
+            self.assertIn("requests failed", str(self.violates_nothing(self.system("2 500"), **rest)["warnings"]))
 
     def test_a_client_whose_login_is_refused_after_the_faults(self) -> None:
         system = self.system("3 403", group="nodes")
         system["files"]["client.py"] = SESSION_CLIENT
         self.assertIn("keeps reconnecting", self.violates("programs.answers", system, faults=self.PAUSE)["evidence"])
         system["nodes"]["web"] = self.system("3 200")["nodes"]["web"]
-        self.passes(system, faults=self.PAUSE)
+        self.violates_nothing(system, faults=self.PAUSE)
 
     def test_only_a_driver_may_not_wait_for_ever(self) -> None:
         for server in ("0 hang", "3 hang"):
             violation = self.violates("programs.answers", self.system(server, "80 999"), faults=self.PAUSE)
             self.assertIn("waiting for web", violation["evidence"])
-            self.passes(self.system(server, "80 999", "nodes"), faults=self.PAUSE)
+            self.violates_nothing(self.system(server, "80 999", "nodes"), faults=self.PAUSE)
 
     def test_a_client_that_is_never_answered_in_a_short_run(self) -> None:
         for group in ("nodes", "drivers"):
@@ -118,7 +119,7 @@ class Answers(PythonPrograms):
             system = self.system(server)
             system["nodes"]["web"] = f"sleep 3; {system['nodes']['web']}"
             system["files"]["client.py"] = CLIENT.replace("connection.recv(999)", "pass")
-            self.passes(system)
+            self.violates_nothing(system)
 
     def test_built_in_clients_that_get_only_errors(self) -> None:
         system = {
@@ -140,12 +141,14 @@ class Answers(PythonPrograms):
         )
         self.write({"nodes": {"n1..n3": "sleep 100"}})
         self.assertRegex(self.call("run", "s.json", status=0), "WARNING +the nodes exchanged no data")
-        self.assertIn("unchecked.network", self.call("run", "s.json", "--fault", '{"isolate": "n1"}', status=0))
-        self.assertIn("in 2 of 2 seeds: the nodes exchanged no data", self.fuzz("1..2", status=0)[0])
+        self.assertIn("unchecked.network", self.call("run", "s.json", "--fault", '{"isolate": "n1"}', status=4))
+        self.assertIn("in 2 of 2 seeds: the nodes exchanged no data", self.fuzz("1..2", status=4)[0])
         self.assertIn("exchanged no data", (self.directory / "out" / "junit.xml").read_text())
 
 
 class Exceptions(PythonPrograms):
+    promoted = ("crash_report", "exception")
+
     @staticmethod
     def system(source: str, command: str = f"{PYTHON} -S a.py", name: str = "a.py") -> dict:
         return {"nodes": {"n1": command + "; sleep 100"}, "files": {name: source}}
@@ -173,7 +176,7 @@ server = socketserver.TCPServer(("", 80), Handler)
 client = socket.create_connection(("127.0.0.1", 80))
 server.handle_request()"""
         self.violates("programs.no_report", self.system(source % "KeyError('id')"))
-        self.passes(self.system(source % "ConnectionResetError()"))
+        self.violates_nothing(self.system(source % "ConnectionResetError()"))
         self.assertEqual(len(self.times("Traceback")), 1)
 
     def test_one_just_before_the_final_checks_end(self) -> None:
@@ -181,7 +184,7 @@ server.handle_request()"""
         self.violates("programs.no_report", {**system, "final": {"f": "sleep 1.05"}})
 
     def test_a_logged_exception_does_not_count(self) -> None:
-        self.passes(
+        self.violates_nothing(
             self.system("import traceback\ndef f():\n  try: {}[1]\n  except KeyError: traceback.print_exc()\nf()")
         )
         self.assertEqual(len(self.times("Traceback")), 1)
@@ -198,7 +201,7 @@ server.handle_request()"""
         ):
             violation = self.violates("programs.no_report", self.system(source, "node a.js", "a.js"))
             self.assertRegex(violation["evidence"], r"Error: job done twice \(.*a\.js:1")
-        self.passes(self.system("console.error(new TypeError('fetch failed'))", "node a.js", "a.js"))
+        self.violates_nothing(self.system("console.error(new TypeError('fetch failed'))", "node a.js", "a.js"))
 
     @slow
     def test_the_jvm(self) -> None:
@@ -225,14 +228,15 @@ class RolePatterns(ScenarioRuns):
 
     def test_a_leader_pattern_that_never_matches(self) -> None:
         for pattern in ("leads", "laeds"):
-            result = self.passes({"nodes": {"n1": "echo n1 leads; sleep 100"}, "leader": pattern})
+            result = self.violates_nothing({"nodes": {"n1": "echo n1 leads; sleep 100"}, "leader": pattern})
             self.assertEqual("no line matched" in " ".join(result.get("warnings", [])), pattern == "laeds")
 
     def test_patterns_that_hide_the_leader_or_its_term(self) -> None:
         for patterns, warning in (({"leader": "leader", "candidate": "candidate"}, "no node became the leader"),
                                   ({"leader": r"leader (?<term>\S+)"}, "not a number")):
             with self.subTest(patterns):
-                result = self.passes({"nodes": {"n1": "echo candidate is leader 1, now; sleep 100"}, **patterns})
+                system = {"nodes": {"n1": "echo candidate is leader 1, now; sleep 100"}, **patterns}
+                result = self.violates_nothing(system)
                 self.assertIn(warning, " ".join(result.get("warnings", [])))
 
 
@@ -253,8 +257,8 @@ class BadInput(ScenarioRuns):
             {"faults": [{"when": "fact Logged[what==borken]", "pause": "n1", "for": "1s"}]},
         ):
             self.assertIn('did you mean "broken"', self.refuses(system, **rest))
-        result = self.passes(
-            system, check=[{"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
+        result = self.result(
+            system, 4, check=[{"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
         )
         self.assertIn("no program printed anything", " ".join(result["warnings"]))
 

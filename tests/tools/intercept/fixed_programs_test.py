@@ -70,7 +70,7 @@ class FixedPrograms(ScenarioRuns):
         script = '[ -e was ] && exit 1; sleep 1; [ -n "$FIXED" ] || { : > new; mv new was; }; exec sleep 99'
         self.write({"nodes": {"n1": script}},
                    faults=[{"at": "500ms", "crash": "n1", "lose": "nothing", "syscall": "rename", "for": "1s"}])
-        self.assertIn("never fired", self.call("run", "s.json", *FIXED, status=1))
+        self.assertIn("never fired", self.call("run", "s.json", *FIXED, status=4))
         self.assertEqual(self.minimized()["faults"][0]["syscall"], "rename")
 
     def test_a_report_tells_a_kill_from_a_power_failure(self) -> None:

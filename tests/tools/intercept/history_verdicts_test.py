@@ -37,12 +37,10 @@ def printing(lines: list[str], **options: str) -> dict:
 
 
 class HistoryVerdicts(ScenarioRuns):
-    def assert_statuses(self, lines: list[str], run: tuple[int, int], check: tuple[int, int], **options: str) -> None:
-        """Each pair has the exit status without and with strict."""
-        for strict in (False, True):
-            self.write(printing(lines, **options), **({"strict": True} if strict else {}))
-            self.call("run", "s.json", "--history", "h.jsonl", status=run[strict])
-            self.call("check", "h.jsonl", *["--strict"] * strict, status=check[strict])
+    def assert_statuses(self, lines: list[str], run: int, check: int, **options: str) -> None:
+        self.write(printing(lines, **options))
+        self.call("run", "s.json", "--history", "h.jsonl", status=run)
+        self.call("check", "h.jsonl", status=check)
 
     def test_spellings_do_not_change_the_verdict(self) -> None:
         for script, right, wrong in [("a write 82 > ok; a write 83 > ok", '"83"', '"82"'),
@@ -54,48 +52,47 @@ class HistoryVerdicts(ScenarioRuns):
             for result, status in [(right, 0), (wrong, 1)]:
                 with self.subTest(script, result=result):
                     lines = [each.replace("info", "timeout") for each in plain(f"{script}; b get > ok {result}")]
-                    self.assert_statuses(lines, (status, status), (status, status))
+                    self.assert_statuses(lines, status, status)
 
     def test_one_point_zero_is_the_key_one(self) -> None:
         lines = plain("a put@x 5 > ok; a get@y > ok 5")
-        self.assert_statuses([each.replace('"x"', "1").replace('"y"', "1.0") for each in lines], (0, 0), (0, 0))
+        self.assert_statuses([each.replace('"x"', "1").replace('"y"', "1.0") for each in lines], 0, 0)
 
     def test_a_result_of_another_type_does_not_pass(self) -> None:
         wrapped = f"a write {2**64 - 1} > ok; a read > ok -1"
-        self.assert_statuses(plain(wrapped), (1, 4), (2, 2))
-        self.assert_statuses(history_of("register", wrapped), (1, 1), (1, 1))
-        self.assert_statuses(plain('a write [1,2] > ok; a read > ok "[1,2]"'), (1, 4), (2, 2))
+        self.assert_statuses(plain(wrapped), 4, 2)
+        self.assert_statuses(history_of("register", wrapped), 1, 1)
+        self.assert_statuses(plain('a write [1,2] > ok; a read > ok "[1,2]"'), 4, 2)
 
     def test_null_is_a_grant_only_if_a_release_shows_it(self) -> None:
         for workload in ("", "lock"):
-            for script, statuses in [("a acquire > ok true; b acquire > ok null; a release > ok", (0, 4)),
-                                     ("a acquire > ok null; a acquire > ok null", (0, 4)),
-                                     ("a acquire > ok null; a release > ok; b acquire > ok null", (0, 0)),
-                                     ("a acquire > ok null; b acquire > ok null; b release > ok", (1, 1))]:
+            for script, status in [("a acquire > ok true; b acquire > ok null; a release > ok", 4),
+                                   ("a acquire > ok null; a acquire > ok null", 4),
+                                   ("a acquire > ok null; a release > ok; b acquire > ok null", 0),
+                                   ("a acquire > ok null; b acquire > ok null; b release > ok", 1)]:
                 with self.subTest(script, workload=workload):
-                    self.assert_statuses(history_of(workload, script), statuses, statuses, history="mutex")
+                    self.assert_statuses(history_of(workload, script), status, status, history="mutex")
 
     def test_an_operation_that_lacks_its_workload_is_undecided(self) -> None:
-        self.assert_statuses(REGISTER + plain("b read > ok null"), (0, 4), (4, 4))
-        self.assert_statuses(plain("b write 1 > ok") + REGISTER[2:], (1, 4), (4, 4))
-        self.assert_statuses(REGISTER + plain("b read@other > ok null"), (0, 0), (0, 0))
+        self.assert_statuses(REGISTER + plain("b read > ok null"), 4, 4)
+        self.assert_statuses(plain("b write 1 > ok") + REGISTER[2:], 4, 4)
+        self.assert_statuses(REGISTER + plain("b read@other > ok null"), 0, 0)
 
     def test_a_kind_of_operation_that_never_succeeds_is_undecided(self) -> None:
         for workload in ("", "register"):
-            self.assert_statuses(history_of(workload, "a write 1 > fail; a read > ok null"), (0, 4), (0, 4))
-        self.assert_statuses(plain("a write 1 > fail"), (1, 4), (0, 4))
+            self.assert_statuses(history_of(workload, "a write 1 > fail; a read > ok null"), 4, 4)
+        self.assert_statuses(plain("a write 1 > fail"), 4, 4)
 
-    def test_a_skipped_write_is_no_violation_in_a_strict_scenario(self) -> None:
+    def test_a_skipped_write_is_no_violation(self) -> None:
         lines = plain("a write 1 > ok; a wirte 2; b read > ok 2")
         unreadable = [each.replace('"wirte"', "write") for each in lines]
         for check in (["programs"], ["programs.history"]):
-            self.assertIn("wirte", self.violates("programs.history", printing(lines), check=check)["evidence"])
-            self.result(printing(lines), 4, check=check, strict=True)
-            self.result(printing(unreadable), 4, check=check, strict=True)
+            self.result(printing(lines), 4, check=check)
+            self.result(printing(unreadable), 4, check=check)
 
     def test_an_invalid_entry_does_not_hide_an_earlier_violation(self) -> None:
         lines = history_of("register", "a write 1 > ok; a read > ok 2; a wirte 2")
-        self.violates("programs.register", printing(lines), strict=True)
+        self.violates("programs.register", printing(lines))
 
     def test_a_long_history_stops_the_run_soon_after_its_cause(self) -> None:
         lines = plain("".join(f"a write {i} > ok;" for i in range(2000)) + "a read > ok 7")
@@ -111,14 +108,13 @@ class HistoryVerdicts(ScenarioRuns):
                       REGISTER[:2] + ['{"type": "fault", "id": "f"}'] + REGISTER[2:]):
             (self.directory / "h.jsonl").write_text("\n".join(lines))
             self.assertIn("passed: 1 fault fired, 2 operations succeeded, 1 check after a fault",
-                          self.call("check", "h.jsonl", "--strict", status=0))
+                          self.call("check", "h.jsonl", status=0))
             report = json.loads(self.call("check", "h.jsonl", "--json", status=0))
             self.assertEqual((report["verdict"], report["results"][0]["test"]["verdict"]), ("passed", "passed"))
 
     def test_a_truncated_file_is_undecided(self) -> None:
         (self.directory / "h.jsonl").write_text("\n".join(plain("a write 1 > ok; a write 2"))[:-3])
-        self.assertIn("undecided", self.call("check", "h.jsonl", status=0))
-        self.call("check", "h.jsonl", "--strict", status=4)
+        self.assertIn("\nundecided: ", self.call("check", "h.jsonl", status=4))
 
     def test_only_some_errors_rule_out_an_effect(self) -> None:
         load = [{"id": "load", "kind": "kv", "clients": 1, "keys": 1, "rate": "20/s", "from": "200ms"}]

@@ -153,7 +153,7 @@ class Preparation(ScenarioRuns):
         self.assertEqual(self.times("n1 |"), [0, 0, 0])
         self.assertEqual(self.passes(self.SYSTEM, seed=3)["digest"], alone["digest"])
         self.call("run", "s.json", "--verify-determinism", status=0)  # the second run finds the cache filled
-        digests = {self.fuzz("1..6", "--jobs", jobs, status=0)[1]["results"][0]["digest"] for jobs in ("1", "2")}
+        digests = {self.fuzz("1..6", "--jobs", jobs, status=4)[1]["results"][0]["digest"] for jobs in ("1", "2")}
         self.assertEqual(len(digests), 1)
 
     def test_a_later_command_prepares_again(self) -> None:

@@ -89,7 +89,7 @@ class Minimizing(ScenarioRuns):
         self.assertNotRegex(str(small["origin"]["key_events"]), "timer|reports its state")
 
     def test_a_minimized_scenario_needs_no_load_during_its_fault(self) -> None:
-        scenario = {"name": "early load", "strict": True, "duration": "3s", "system": {"kind": "raft"},
+        scenario = {"name": "early load", "duration": "3s", "system": {"kind": "raft"},
                     "workload": [{"kind": "kv", "clients": 1, "think": "50ms", "until": "800ms"}],
                     "faults": [{"at": "1s", "crash": "n1", "for": "100ms"}],
                     "check": ["raft.election_safety", "!evidence.checks"]}
@@ -147,7 +147,7 @@ class Minimizing(ScenarioRuns):
             {"nodes": {"n1": "exec /usr/bin/python3 -S {cwd}/server.py"}, "drivers": {"load": driver},
              "final": {"audit": audit}, **system},
             duration=f"{20 + calm}s", calm=f"{calm}s", budget="none", shrink=shrink,
-            check=["programs", {"claim": "programs.answers", "within": "35s"}],
+            check=["programs", "suspicion.no_answers", {"claim": "programs.answers", "within": "35s"}],
             faults=[{"id": "noise", "every": "2s..3s", "clock_jump": "n1", "by": "-1s..1s"},
                     {"id": "cause", "at": "9s..10s", "pause": "n1", "for": "1s"}])
 

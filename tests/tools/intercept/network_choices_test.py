@@ -118,6 +118,7 @@ class NetworkChoices(ScenarioRuns):
         self.assertEqual(self.numbers(r"read (\d+)"), [1_500_000])
 
     def test_a_missing_answer_is_explained_by_a_half_open_connection(self):
+        self.promoted = ("no_answers",)
         driver = CONNECT + "for line in (b'1\\n', b'\\n'):\n    server.send(line)\n    server.recv(1)"
         violation = self.violates("programs.answers", self.pair(driver), duration="20s", budget={"nodes": 1},
                                   faults=[{"at": "1s", "crash": "s", "for": "1s"}])
@@ -166,6 +167,7 @@ class NetworkChoices(ScenarioRuns):
 
     @slow
     def test_requests_that_fail_in_different_ways_are_different_failures(self):
+        self.promoted = ("no_answers",)
         driver = RETRIES.replace("break", "pass") + "    time.sleep(0.3)"
         self.write({"nodes": {"s": self.python("s", BREAKS)}, "drivers": {"d": self.python("d", driver)}},
                    duration="20s", budget={"nodes": 1},

@@ -142,6 +142,7 @@ class Restarts(ImageRuns):
         self.assertEqual(self.printed("d"), ["TimeoutError 1", "TimeoutError 1", "10.1.0.1 n1"])
 
     def test_liveness_is_checked_without_a_budget_once_all_faults_have_healed(self) -> None:
+        self.promoted = ("port_closed",)
         needs.program("busybox")
         system, crash = {"nodes": {"n1, n2": WEB}}, {"at": "1s", "crash": "servers", "for": "1s"}
         broken = {**crash, "new_command": "sleep 1000"}

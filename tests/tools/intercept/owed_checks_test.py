@@ -45,12 +45,14 @@ class OwedChecks(ImageRuns):
                                          ("raft", "Reply", 1, False)]:
             self.write({"kind": kind, "client_timeout": "20ms"}, duration="5s", faults=[{"at": "1s", "drop": reply}],
                        workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}], check=["linearizable"])
-            self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=0), warns)
+            self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=None), warns)
 
     def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:
+        self.promoted = ("no_answers",)
         self.violates("programs.answers", {"nodes": {"n1": SILENT}, "drivers": {"d": ASKS}, "final": {"f": "true"}})
 
     def test_a_driver_that_times_out_is_unanswered_but_one_that_only_sends_is_not(self) -> None:
+        self.promoted = ("no_answers",)
         def repeating(count: int, step: str) -> dict:
             code = ("import select, socket, time\ndef connect(): return socket.create_connection(('n1', 8000))\n"
                     f"s = connect()\nfor _ in range({count}): s.send(b'?'); {step}")
@@ -63,15 +65,16 @@ class OwedChecks(ImageRuns):
         for system in (repeating(1, wait), repeating(5, wait),
                        repeating(3, "time.sleep(0.1); s.close(); s = connect()"),
                        repeating(5, "time.sleep(1); select.select([s], [], [], 0.001)")):
-            self.assertIn("d sent data, but never got an answer", self.passes(system)["warnings"])
+            self.assertIn("d sent data, but never got an answer", self.violates_nothing(system)["warnings"])
 
     def test_one_server_s_answers_do_not_hide_the_errors_of_another(self) -> None:
         needs.program("curl")
         system = {"nodes": {"n1": answering(200), "n2": answering(500)},
                   "drivers": {"d": "for i in 1 2 3; do curl -s n2:8000 n1:8000; sleep 1; done"}}
-        self.assertIn("3 of 3 requests to n2 failed", str(self.passes(system)["warnings"]))
+        self.assertIn("3 of 3 requests to n2 failed", str(self.result(system, 4)["warnings"]))
 
     def test_an_interim_response_is_no_answer(self) -> None:
+        self.promoted = ("no_answers",)
         needs.program("curl")
         for code, status in [(200, 0), (500, 1)]:
             server = answering(code).replace("HTTP/1.0", r"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1")
@@ -80,7 +83,7 @@ class OwedChecks(ImageRuns):
     def test_faults_that_no_job_can_notice_leave_the_run_undecided(self) -> None:
         crash = {"budget": "none", "faults": [{"at": "4s", "crash": "n1", "for": "1s"}]}
         for jobs in [{}, {"drivers": {"d": "sleep 5"}}, {"final": {"f": "true"}}]:
-            result = self.passes({"nodes": {"n1": "sleep 99"}, "drivers": {"d": "true"}, **jobs}, **crash)
+            result = self.result({"nodes": {"n1": "sleep 99"}, "drivers": {"d": "true"}, **jobs}, 4, **crash)
             self.assertIn("evidence.checks", [each["name"] for each in result["doubts"]])
 
     def test_a_false_assertion_that_the_scenario_does_not_name_gets_a_warning(self) -> None:
@@ -114,31 +117,31 @@ class OwedChecks(ImageRuns):
     def test_the_commands_of_an_image_run(self) -> None:
         self.violates("programs.jobs_pass", self.with_template("exit 1"), duration="2s")
 
-    def test_a_final_command_that_runs_in_no_seed_fails_the_campaign(self) -> None:
+    def test_a_final_command_that_runs_in_no_seed_is_a_doubt(self) -> None:
         self.write(self.with_template("true"), duration="3s")
-        self.fuzz("1..2", status=0)
+        self.assertNotIn("was never reached", self.fuzz("1..2", status=4)[0])  # it has no faults
         self.write(self.with_template("true"), duration="3s", budget="none",
                    faults=[{"at": "2s", "crash": "n1", "for": "100ms"}])
-        self.assertIn("finally_audit did not run", self.call("run", "s.json", status=0))
-        self.assertIn('finally_audit" was never reached', self.fuzz("1..2", status=1)[0])
+        self.assertIn("finally_audit did not run", self.call("run", "s.json", status=4))
+        self.assertIn('finally_audit" was never reached', self.fuzz("1..2", status=4)[0])
 
-    def test_a_campaign_that_checked_nothing_fails(self) -> None:
+    def test_a_campaign_that_checked_nothing_is_undecided(self) -> None:
         self.write({"nodes": {"n1": "sleep 99"}}, check=["programs.one_leader"])
-        self.assertIn("checked none of its properties", self.call("run", "s.json", status=0))
-        text, report = self.fuzz("1..2", status=1)
+        self.assertIn("checked none of its properties", self.call("run", "s.json", status=4))
+        text, report = self.fuzz("1..2", status=4)
         self.assertNotIn("confidence", text)
-        self.assertEqual([each["kind"] for each in report["shortfalls"]], ["unchecked"])
-        self.assertIn("<failure", (self.directory / "out/junit.xml").read_text())
+        self.assertIn("evidence.checks", [each["name"] for each in report["results"][0]["doubts"]])
+        self.assertIn("<error", (self.directory / "out/junit.xml").read_text())
 
     def test_a_campaign_warns_of_a_named_invariant_that_it_never_checked(self) -> None:
         self.write({"nodes": {"n1": "sleep 99"}}, check=["programs", "programs.set"])
-        self.assertIn('programs.set is in "check", but was never', self.fuzz("1..2", status=0)[0])
+        self.assertIn('programs.set is in "check", but was never', self.fuzz("1..2", status=4)[0])
 
     @slow
     def test_an_answer_counts_if_the_fin_overtakes_it(self) -> None:
         answers = "[(c.recv(1), c.send(b\"!\"), c.close()) for c, _ in iter(s.accept, 0)]"
         system = {"nodes": {"n1": SILENT.replace("time.sleep(99)", answers)}, "drivers": {"d": ";".join([ASKS] * 3)}}
-        self.write(system, network={"latency": "1ms..50ms"})
+        self.write(system, network={"latency": "1ms..50ms"}, check=["programs", "!evidence.faults"])
         self.fuzz("1..30", "--no-shrink", status=0)
 
     def test_the_summary_shows_scripted_operations_that_failed(self) -> None:

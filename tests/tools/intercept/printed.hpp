@@ -48,7 +48,7 @@ inline Lines printed_by(const std::string& nodes, const std::string& more = "{}"
   const Logged ran = logged(nodes, more);
   CAPTURE(ran.out);
   CAPTURE(ran.err);
-  REQUIRE(ran.status == 0);
+  REQUIRE((ran.status == 0 || ran.status == 4));  // few of these scenarios have load or checks
   Lines lines;
   std::istringstream log(ran.log);
   for (std::string time, node, mark, text; log >> time >> node >> mark && std::getline(log, text);)

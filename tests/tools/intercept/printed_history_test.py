@@ -14,6 +14,7 @@ from unittest_summary import run_and_summarise, slow  # noqa: E402
 from workload_histories import WRITE_SKEW, history_of  # noqa: E402
 
 LOST = history_of("set", "a add 1 > ok; a read > ok []")
+CHECK = ["programs", "suspicion.unchecked_history"]
 
 
 def printing(lines: list[str], **options: str) -> dict:
@@ -23,7 +24,7 @@ def printing(lines: list[str], **options: str) -> dict:
 class PrintedHistories(ScenarioRuns):
     def assert_verdicts(self, system: dict, violated: str | None, status_of_check: int) -> str:
         """Returns the output of both the run and the check of its exported history."""
-        self.write(system)
+        self.write(system, check=CHECK)
         report = self.call("run", "s.json", "--history", "h.jsonl", status=1 if violated else 0)
         if violated:
             self.assertRegex(report, f"violation +{violated} ")
@@ -75,17 +76,18 @@ class PrintedHistories(ScenarioRuns):
                                  ("set", "a add 1 > ok; a read > ok [1]; a add@k 1 > fail; a read@k > fail"),
                                  ("list-append", 'a txn [["append",1,1]] > ok [["append",1,1]]')]:
             with self.subTest(script):
-                self.violates("programs.history_checked", printing(history_of(workload, script)))
+                self.violates("programs.history_checked", printing(history_of(workload, script)), check=CHECK)
 
     def test_a_history_in_which_no_read_follows_a_write_gets_a_warning(self) -> None:
         for script, warns in [("a add 1 > fail; a read > ok 0", True), ("a read > ok 0; a add 1 > ok", True),
                               ("a add@k 1 > ok; a read > ok 0", True), ("a add 1 > ok; a read > ok 1", False)]:
-            self.assertEqual("no read followed" in str(self.passes(printing(history_of("counter", script)))), warns)
-        self.assertIn('no "read"', str(self.passes(printing(history_of("", "a write 1 > ok; a read > fail")))))
+            result = self.violates_nothing(printing(history_of("counter", script)), check=CHECK)
+            self.assertEqual("no read followed" in str(result), warns)
+        self.assertIn('no "read"', str(self.result(printing(history_of("", "a write 1 > ok; a read > fail")), 4)))
 
     def test_a_key_without_an_acknowledged_write_leaves_the_verdict_to_the_others(self) -> None:
         idle = history_of("set", "b add@k 1 > info; c read@k > ok []")
-        self.violates("programs.history_checked", printing(idle))
+        self.violates("programs.history_checked", printing(idle), check=CHECK)
         self.passes(printing(idle + history_of("set", "a add 1 > ok; a read > ok [1]")))
 
     def test_an_excluded_workload_hides_no_other(self) -> None:
@@ -111,13 +113,14 @@ class PrintedHistories(ScenarioRuns):
 class ErrorLines(ScenarioRuns):
     REPEATED = "for i in $(seq 15); do echo ERROR: bad page $i; sleep 2; done"
 
-    def status(self, before: str, after: str, wait: int = 20, check: str = "programs.no_new_errors", exits: int = 0,
+    def status(self, before: str, after: str, wait: int = 20, check: str = "suspicion.new_errors", exits: int = 0,
                **options: str) -> str:
         """The server runs one command before its crash, and another after it."""
         command = f"if [ -e started ]; then {after}; else touch started; {before}; fi; exec sleep 100"
         system = {"nodes": {"n1": command}, "final": {"idle": f"sleep {wait}"}, **options}
         crash = {"at": "2s", "crash": "n1", "lose": "nothing", "for": "1s"}
-        claims = self.result(system, exits, faults=[crash], budget="none", check=[check])["claims"]
+        rest = {"faults": [crash], "budget": "none", "check": [check]}
+        claims = (self.result(system, exits, **rest) if exits else self.violates_nothing(system, **rest))["claims"]
         return next(each["status"] for each in claims if each["name"] == "programs.no_new_errors")
 
     def test_a_new_error_that_persists_is_a_violation(self) -> None:
@@ -131,7 +134,7 @@ class ErrorLines(ScenarioRuns):
 
     def test_an_error_that_begins_with_a_clock_fault_is_not_learned_as_usual(self) -> None:
         system = {"nodes": {"n1": f"sleep 3; {self.REPEATED}"}, "final": {"idle": "sleep 20"}}
-        self.violates("programs.no_new_errors", system, budget="none", check=["programs.no_new_errors"],
+        self.violates("programs.no_new_errors", system, budget="none", check=["suspicion.new_errors"],
                       faults=[{"at": "2s", "clock_jump": "n1", "by": "1s"}])
 
     def test_other_errors_are_not(self) -> None:

@@ -97,7 +97,8 @@ class PrintedRecords(ScenarioRuns):
             with self.subTest(name):
                 self.check_both(printing(text))
 
-    def test_what_only_looks_like_an_assertion_is_a_violation(self) -> None:
+    def test_what_only_looks_like_an_assertion_is_a_suspicion(self) -> None:
+        self.promoted = ("invalid_assertion",)
         for text in UNREADABLE:
             with self.subTest(text):
                 self.violates("programs.assertions", printing(text + "\n"))
@@ -108,7 +109,7 @@ class PrintedRecords(ScenarioRuns):
                 self.passes(printing(text + "\n"))
 
     def test_a_record_that_the_run_cuts_off_is_a_warning(self) -> None:
-        self.assertIn("was printing an assertion", str(self.passes(printing(RECORD[:30]))["warnings"]))
+        self.assertIn("was printing an assertion", str(self.violates_nothing(printing(RECORD[:30]))["warnings"]))
 
     def test_runtimes_do_not_keep_a_record_in_their_buffer_and_see_no_terminal(self) -> None:
         for program, arguments in RUNTIMES.items():
@@ -134,7 +135,7 @@ class PrintedRecords(ScenarioRuns):
                         '(echo "$R"; sleep 99) | grep . | cat', "perl -le 'print shift; sleep 99' \"$R\" | cat"):
             with self.subTest(command):
                 system = {"nodes": {"n1": command}, "environment": {"R": RECORD.replace("HOLDS", "false")}}
-                self.write(system, strict=True)
+                self.write(system)
                 self.assertIn("nothing was checked", self.fuzz("1..1", status=4)[0])
 
     def test_threads_that_print_in_pieces_do_not_mix_their_lines(self) -> None:
@@ -145,6 +146,7 @@ class PrintedRecords(ScenarioRuns):
         self.check_both({"nodes": {"n1": f"printf '{start}'; /bin/echo -n HOLDS; echo }}; sleep 99"}})
 
     def test_history_entries_are_read_in_the_same_forms_and_exported(self) -> None:
+        self.promoted = ("unchecked_history",)
         read = ('time="1" process=c1 type=invoke op=put key="x" value=1\nprocess=c1 type=ok\n'
                 'INFO {"process": "c1", "type": "invoke", "op": "get", "key": "x"}\nprocess=c1 error_type=slow\n')
         answer = '{"process": "c1", "type": "ok", "result": 99}'

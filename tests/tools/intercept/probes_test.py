@@ -15,7 +15,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from scenario_runs import ScenarioRuns  # noqa: E402
-from small_service import ASK, CRASH, STRICT, doubts, repeated, service  # noqa: E402
+from small_service import ASK, CRASH, FAULTY, doubts, repeated, service  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 RECOVERS = "programs.recovers"
@@ -26,7 +26,7 @@ LOAD = {"drivers": {"d": repeated(ASK, 3)}}
 class Probes(ScenarioRuns):
     def test_faults_and_final_checks_wait_for_it(self) -> None:
         late = f"[ -e once ] && {ASK} || {{ touch once; sleep 2; false; }}"
-        result = self.passes(service(6, probes={"p": late}, final={"f": ASK}, count_from_setup=True, **LOAD), **STRICT)
+        result = self.passes(service(6, probes={"p": late}, final={"f": ASK}, count_from_setup=True, **LOAD), **FAULTY)
         self.assertEqual(result["evidence"]["checks_after_fault"], 10)
         before, after, *_, last = self.times("p | status 200")
         self.assertAlmostEqual(self.times("* crash web")[0], before + 1, delta=0.1)
@@ -34,28 +34,28 @@ class Probes(ScenarioRuns):
         self.assertAlmostEqual(self.times("f | status 200")[0], last, delta=0.1)
 
     def test_it_has_a_deadline(self) -> None:
-        self.passes(service(19, probes={"p": ASK}, recovery_timeout="20s", **LOAD), **STRICT)
-        violation = self.violates(RECOVERS, service(21, probes={"p": ASK}, recovery_timeout="20s"), **STRICT)
+        self.passes(service(19, probes={"p": ASK}, recovery_timeout="20s", **LOAD), **FAULTY)
+        violation = self.violates(RECOVERS, service(21, probes={"p": ASK}, recovery_timeout="20s"), **FAULTY)
         self.assertIn("after the faults: it exited with status 1: status 500", violation["evidence"])
 
     def test_it_must_succeed_before_the_faults(self) -> None:
         for probe, reason in [(f"{ASK} typo", "status 404"), ("sleep 999", "killed after 10s")]:
-            violation = self.violates("programs.jobs_finish", service(probes={"p": probe}), **STRICT)
+            violation = self.violates("programs.jobs_finish", service(probes={"p": probe}), **FAULTY)
             self.assertRegex(violation["evidence"], f"before any fault: .*{reason}")
             self.assertFalse(self.times("* crash"))
 
     def test_an_attempt_may_hang_or_throw(self) -> None:
         for failure in ("sleep 999", "python3 -S -c 'assert False'"):
-            self.passes(service(3, probes={"p": f"{ASK} || {failure}"}, **LOAD), **STRICT)
+            self.passes(service(3, probes={"p": f"{ASK} || {failure}"}, **LOAD), **FAULTY)
 
     def test_one_that_tests_nothing_is_no_evidence(self) -> None:
         for probe in ("true", f"{ASK}; echo 'ok 1 - a # SKIP no server'"):
-            self.assertEqual(doubts(self.result(service(probes={"p": probe}, **LOAD), 4, **STRICT)),
+            self.assertEqual(doubts(self.result(service(probes={"p": probe}, **LOAD), 4, **FAULTY)),
                              {"unchecked.probe", "evidence.checks"})
 
     def test_one_that_ignores_server_errors_is_no_evidence(self) -> None:
         self.assertIn("unchecked.probe", doubts(self.result(service(99, probes={"p": f"{ASK}; true"}), 4, **{
-            **STRICT, "faults": [CRASH, LATER]})))
+            **FAULTY, "faults": [CRASH, LATER]})))
 
     def test_bad_options(self) -> None:
         self.assertIn("probe_timeout", self.refuses(service(probes={"p": ASK}, probe_timeout="0s")))
@@ -73,14 +73,14 @@ class Suites(ScenarioRuns):
     def test_it_is_the_load_and_may_fail_during_the_faults(self) -> None:
         (self.directory / "in-project").touch()
         suite = f"test -e in-project && echo id $(cat /proc/sys/kernel/random/uuid) && {ASK}"
-        result = self.passes(service(suites={"s": suite}, suite_pause="200ms"), **STRICT)
+        result = self.passes(service(suites={"s": suite}, suite_pause="200ms"), **FAULTY)
         self.assertIn("Connection refused", str(result["warnings"]))
         ids = [line.split()[-1] for line in (self.directory / "s.log").read_text().splitlines() if "| id " in line]
         self.assertTrue(len(set(ids)) == len(ids) > 5, ids)
 
     def test_tolerated_failures(self) -> None:
         system = service(1, suites={"s": ASK}, suite_pause="200ms")
-        rest = {**STRICT, "faults": [CRASH, LATER]}
+        rest = {**FAULTY, "faults": [CRASH, LATER]}
         self.passes({**system, "tolerated_failures": "refused|status 500"}, **rest)
         violation = self.violates("programs.jobs_pass", {**system, "tolerated_failures": "refused"}, **rest)
         self.assertIn("status 500", violation["evidence"])
@@ -90,8 +90,8 @@ class Suites(ScenarioRuns):
             return service(suites={"s": f"{ASK} || {{ printf '{report}'; false; }}"}, suite_pause="200ms",
                            tolerated_failures="^refused$")
 
-        self.passes(system("not ok 1 a\\n  " + "long " * 99 + "\\n  refused\\n"), **STRICT)
-        self.violates("programs.jobs_pass", system("not ok 1 refused\\n"), **STRICT)
+        self.passes(system("not ok 1 a\\n  " + "long " * 99 + "\\n  refused\\n"), **FAULTY)
+        self.violates("programs.jobs_pass", system("not ok 1 refused\\n"), **FAULTY)
 
     @slow
     def test_each_test_that_fails_the_run_is_a_junit_case(self) -> None:
@@ -104,7 +104,7 @@ class Suites(ScenarioRuns):
              {"test s: sign up": "seed 1: conflict"}),
             (service(999, final={"s": suite}), both),
         ]:
-            self.write(system, **STRICT)
+            self.write(system, **FAULTY)
             self.fuzz("1", "--no-shrink", status=1)
             self.call("run", "s.json", "--junit", "run.xml", status=1)
             for file in ("out/junit.xml", "run.xml"):
@@ -114,7 +114,7 @@ class Suites(ScenarioRuns):
 
     @slow
     def test_only_a_failed_request_excuses_a_failed_test(self) -> None:
-        rest = {**STRICT, "faults": [CRASH, LATER]}
+        rest = {**FAULTY, "faults": [CRASH, LATER]}
         self.passes(service(1, suites={"s": ASK}, suite_pause="200ms"), **rest)
         fails = "{ echo not ok 1 reset; echo '# lost'; false; }"
         wrong_once = f"{ASK} && echo >>/node/n && [ $(wc -l </node/n) != 2 ] || {fails}"
@@ -125,19 +125,19 @@ class Suites(ScenarioRuns):
 
     def test_a_test_that_now_skips_itself_has_not_recovered(self) -> None:
         suites = {"s": f"echo ok 1; {ASK} && echo ok 2 || echo 'ok 2 # SKIP'"}
-        self.assertIn("unchecked.probe", doubts(self.result(service(999, suites=suites), 4, **STRICT)))
+        self.assertIn("unchecked.probe", doubts(self.result(service(999, suites=suites), 4, **FAULTY)))
         suites = {"s": f'{ASK} && t="<testcase/>"; echo "<testsuite><testcase/>$t</testsuite>" >{{junit}}'}
-        self.passes(service(3, suites=suites), **STRICT)
-        self.assertIn("only 1 of its 2", self.violates(RECOVERS, service(999, suites=suites), **STRICT)["evidence"])
+        self.passes(service(3, suites=suites), **FAULTY)
+        self.assertIn("only 1 of its 2", self.violates(RECOVERS, service(999, suites=suites), **FAULTY)["evidence"])
 
     def test_it_may_take_longer_than_the_recovery_timeout(self) -> None:
-        self.passes(service(suites={"s": f"{ASK} && sleep 15"}, recovery_timeout="5s", count_from_setup=True), **STRICT)
+        self.passes(service(suites={"s": f"{ASK} && sleep 15"}, recovery_timeout="5s", count_from_setup=True), **FAULTY)
 
     def test_a_report_counts_once_and_outweighs_the_status(self) -> None:
         report = "<testsuite><testcase name=\"pay\"><failure message=\"a &lt; b\"/></testcase></testsuite>"
         suites = {"s": f"{ASK} || echo '{report}' >{{junit}}"}
-        self.passes(service(3, suites=suites), **STRICT)
-        self.assertIn("pay: a < b", self.violates(RECOVERS, service(999, suites=suites), **STRICT)["evidence"])
+        self.passes(service(3, suites=suites), **FAULTY)
+        self.assertIn("pay: a < b", self.violates(RECOVERS, service(999, suites=suites), **FAULTY)["evidence"])
 
 
 class RealRunners(ScenarioRuns):

@@ -56,6 +56,8 @@ def on_sigterm(code: str) -> dict:
 
 
 class ProcessEnds(ScenarioRuns):
+    promoted = ("crash_report", "exception")
+
     @slow
     def test_a_restart_hides_no_crash_unless_it_is_expected(self) -> None:
         needs.program("node")
@@ -63,27 +65,27 @@ class ProcessEnds(ScenarioRuns):
         for command, evidence in CRASHES.items():
             with self.subTest(command):
                 self.assertIn(evidence, self.violates(NO_CRASH, once(command, expected_ends="other"))["evidence"])
-                self.passes(once(command, expected_ends=evidence))
+                self.violates_nothing(once(command, expected_ends=evidence))
                 self.violates("programs.runs_on", once(command, restart="no"))
 
     def test_excluding_exits_does_not_exclude_crashes(self) -> None:
         self.violates(NO_CRASH, once("kill -SEGV $$", restart="no"), check=["programs", "!programs.runs_on"])
 
     def test_a_plain_exit_is_a_warning_with_a_restart_policy_and_can_be_expected_without(self) -> None:
-        self.assertIn("status 3 and was restarted", str(self.passes(once("exit 3"))["warnings"]))
-        self.passes(once("exit 3", restart="no", expected_ends="status 3$"))
+        self.assertIn("status 3 and was restarted", str(self.violates_nothing(once("exit 3"))["warnings"]))
+        self.violates_nothing(once("exit 3", restart="no", expected_ends="status 3$"))
         self.violates("programs.runs_on", once("exit 4", restart="no", expected_ends="status 3$"))
         self.assertIn("expected_ends", self.refuses(once("exit 3", expected_ends="(")))
 
     def test_a_service_may_fail_to_connect_only_during_the_setup(self) -> None:
         connect = "python3 -S -c 'import socket; socket.create_connection((\"127.0.0.1\", 1))'"
-        self.passes(once(connect, delay=0))
+        self.violates_nothing(once(connect, delay=0))
         self.violates(NO_CRASH, once(connect))
         self.violates(NO_CRASH, once(f"{connect}; python3 -S -c 'assert False'; sleep 99"))
 
     def test_a_logged_exception_is_no_crash_but_one_after_a_logged_error_is(self) -> None:
         script = "python3 -S -c 'import logging\ntry: int(\"x\")\nexcept ValueError: logging.%s'"
-        self.passes(once(script % "exception(0); raise SystemExit(1)"))
+        self.violates_nothing(once(script % "exception(0); raise SystemExit(1)"))
         self.violates(NO_CRASH, once(script % "error(0); raise"))
         self.violates(NO_CRASH, once("python3 -S -c 'int(\"x\")' 2>&1 | cat"))
 
@@ -93,9 +95,9 @@ class ProcessEnds(ScenarioRuns):
         self.violates(NO_CRASH, system, duration="2050ms")
         self.violates(NO_CRASH, system, duration="3s", budget="none",
                       faults=[{"at": "2050ms", "crash": "n1", "for": "100ms"}])
-        self.passes({**system, "expected_ends": "sh was killed"})
+        self.violates_nothing({**system, "expected_ends": "sh was killed"})
         for signal in ("KILL", "PIPE", "TERM"):
-            self.passes({"nodes": {"n1": WORKER.replace("SEGV", signal)}})
+            self.violates_nothing({"nodes": {"n1": WORKER.replace("SEGV", signal)}})
 
     def test_exceptions_of_workers_probes_and_handlers(self) -> None:
         def running(code: str) -> dict:
@@ -104,12 +106,12 @@ class ProcessEnds(ScenarioRuns):
         self.violates(NO_CRASH, running("int('x')"))
         self.violates(NO_CRASH, running("print('the request timed out')\nint('x')"))
         self.violates(NO_CRASH, running("print('http: panic serving 10.0.0.2:4711: assignment to entry in nil map')"))
-        self.passes(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
-                            "logging.os.system('false')"))
+        self.violates_nothing(running("import logging\ntry: {}[1]\nexcept KeyError: logging.exception('skipped')\n"
+                                      "logging.os.system('false')"))
         for code in ("import socket; socket.create_connection(('127.0.0.1', 1))",
                      "import threading, traceback\nthreading.Timer(99, print).start()\n"
                      "try: int('x')\nexcept ValueError: traceback.print_exc()"):
-            self.assertIn("reached the top of a script", str(self.passes(running(code))["warnings"]))
+            self.assertIn("reached the top of a script", str(self.violates_nothing(running(code))["warnings"]))
 
     def test_a_programming_error_counts_if_it_escapes_from_the_user_s_code(self) -> None:
         serve = ("import io, sys, wsgiref.handlers\ndef app(*_): %s\n"
@@ -119,7 +121,7 @@ class ProcessEnds(ScenarioRuns):
                  "async def main(): asyncio.create_task(work()); await asyncio.sleep(1)\nasyncio.run(main())")
         for code in (serve, group):
             self.assertIn("KeyError", self.violates(NO_CRASH, worker(code % "{}[1]"))["evidence"])
-            self.passes(worker(code % "raise TimeoutError"))
+            self.violates_nothing(worker(code % "raise TimeoutError"))
         self.assertIn("SyntaxError", self.violates(NO_CRASH, worker("def work()"))["evidence"])
 
     def test_a_failed_assertion_counts_however_it_is_logged(self) -> None:
@@ -129,34 +131,36 @@ class ProcessEnds(ScenarioRuns):
         for logged in ("e", "'audit failed:', e", "{e}", "JSON.stringify({err: {stack: e.stack}})"):
             code = "try { %s } catch (e) { console.error(" + logged + ") }"
             self.violates(NO_CRASH, worker(code % "require('assert').strictEqual(290, 300)", "node"))
-        self.passes(worker(code % "throw new Error('refused')", "node"))
-        self.assertIn("a failed assertion", str(self.passes(worker("console.assert(false)", "node"))["warnings"]))
+        self.violates_nothing(worker(code % "throw new Error('refused')", "node"))
+        self.assertIn(
+            "a failed assertion", str(self.violates_nothing(worker("console.assert(false)", "node"))["warnings"]))
 
     def test_a_handled_programming_error_is_a_warning_in_any_log_format(self) -> None:
         code = "import logging\nlogging.basicConfig(format='%(message)s')\ntry: {}[1]\nexcept KeyError as e: logging."
         for call in ("exception('skipped')", "error(repr(e))"):
-            self.assertIn("mentions KeyError", str(self.passes(worker(code + call))["warnings"]))
+            self.assertIn("mentions KeyError", str(self.violates_nothing(worker(code + call))["warnings"]))
 
     def test_a_script_may_handle_its_errors(self) -> None:
         code = "import os, traceback\ndef main(): {}[1]\ntry: %s\nexcept KeyError: traceback.print_exc()"
-        self.assertIn("KeyError", str(self.passes(worker(code % "[os.environ[x] for x in 'X']"))["warnings"]))
-        self.assertIn("KeyError", str(self.passes(worker(code % "main()"))["warnings"]))
+        self.assertIn("KeyError", str(self.violates_nothing(worker(code % "[os.environ[x] for x in 'X']"))["warnings"]))
+        self.assertIn("KeyError", str(self.violates_nothing(worker(code % "main()"))["warnings"]))
         for ending in ("|| true", "2>&1 | cat"):
             self.violates(NO_CRASH, {"nodes": {"n1": "sleep 99"}, "drivers": {"d": f"python3 -S -c '[][1]' {ending}"}})
 
     def test_a_handler_of_last_resort_hides_nothing(self) -> None:
         java = "print('ERROR %s\\njava.lang.NullPointerException\\n\\tat Shop.run(Shop.java:3)')"
         self.violates(NO_CRASH, worker(java % "Uncaught exception in thread worker-1"))
-        self.passes(worker(java % "skipping a record"))
+        self.violates_nothing(worker(java % "skipping a record"))
         hook = "import logging, sys\nsys.excepthook = lambda *e: logging.critical('fatal', exc_info=e)\nint('x')"
-        self.assertIn("after logging ValueError", str(self.passes(worker(hook))["warnings"]))
+        self.assertIn("after logging ValueError", str(self.violates_nothing(worker(hook))["warnings"]))
         task = ("import asyncio\nasync def work(): raise RuntimeError\n"
                 "async def main(): asyncio.create_task(work()); await asyncio.sleep(1)\nasyncio.run(main())")
-        self.assertIn("uncaught exception", str(self.passes(worker(task))["warnings"]))
+        self.assertIn("uncaught exception", str(self.violates_nothing(worker(task))["warnings"]))
 
     def test_only_multiprocessing_reports_the_death_of_a_process(self) -> None:
         code = "import multiprocessing, traceback\ndef work():\n  try: int('x')\n  except ValueError: "
-        self.passes(worker(code + "print('Process order 1 failed:', flush=True); traceback.print_exc()\nwork()"))
+        self.violates_nothing(
+            worker(code + "print('Process order 1 failed:', flush=True); traceback.print_exc()\nwork()"))
         self.violates(NO_CRASH, worker(code + "raise OSError\nmultiprocessing.Process(target=work).start()"))
 
     def test_a_filter_hides_no_crash_of_node(self) -> None:
@@ -168,12 +172,12 @@ class ProcessEnds(ScenarioRuns):
         code = ("import logging, sys, unittest\nresult = unittest.TestResult()\n"
                 "result.addError = lambda _, error: logging.%s('no such item', exc_info=error)\n"
                 "unittest.FunctionTestCase(lambda: {}[1]).run(result)")
-        self.passes(worker(code % "warning"))
+        self.violates_nothing(worker(code % "warning"))
         self.violates(NO_CRASH, worker(code % "error"))
 
     def test_ordinary_log_lines_that_resemble_a_crash(self) -> None:
-        self.passes(worker("print('starting\\nNode.js v20.1.0')"))
-        self.passes(worker("import logging\ndef handle():\n  try: {}[1]\n"
+        self.violates_nothing(worker("print('starting\\nNode.js v20.1.0')"))
+        self.violates_nothing(worker("import logging\ndef handle():\n  try: {}[1]\n"
                            "  except KeyError: logging.exception('Error handling request')\nhandle()"))
 
     def test_the_main_thread_must_not_die_while_others_live(self) -> None:
@@ -184,34 +188,35 @@ class ProcessEnds(ScenarioRuns):
 
     def test_a_probe_with_a_thread_is_no_dead_server(self) -> None:
         code = "import socket, threading; threading.Timer(9, print).start(); socket.create_connection(('n1', 1))"
-        self.passes({"nodes": {"n1": "timeout 2 python3 -S a.py; sleep 99"}, "files": {"a.py": code}})
+        self.violates_nothing({"nodes": {"n1": "timeout 2 python3 -S a.py; sleep 99"}, "files": {"a.py": code}})
 
     def test_only_perl_dies_at_a_line(self) -> None:
-        self.passes(once("python3 -S -c 'print(\"Truncated at line 12.\"); raise SystemExit(2)'"))
+        self.violates_nothing(once("python3 -S -c 'print(\"Truncated at line 12.\"); raise SystemExit(2)'"))
 
     def test_a_decorated_traceback_counts_only_if_something_has_died(self) -> None:
         script = "python3 -S -c 'print(open(\"text\").read()); raise SystemExit(%d)'"
         self.violates(NO_CRASH, {**once(script % 1), "files": {"text": RICH_TRACEBACK}})
-        self.passes({**once(script % 0), "files": {"text": RICH_TRACEBACK}})
+        self.violates_nothing({**once(script % 0), "files": {"text": RICH_TRACEBACK}})
         prefixed = "python3 -S -c 'import logging, threading\n%s' 2>&1 | sed 's/^/app: /'"
         self.violates(NO_CRASH, once(prefixed % "threading.Thread(target=int, args=\"x\").start()"))
-        self.passes(once(prefixed % "try: [][1]\nexcept IndexError: logging.exception(0); raise SystemExit(1)"))
+        self.violates_nothing(
+            once(prefixed % "try: [][1]\nexcept IndexError: logging.exception(0); raise SystemExit(1)"))
 
     def test_a_warning_of_perl_is_no_crash(self) -> None:
         for rest in ("exit 1", "sleep 1; exit 2"):
-            self.passes(once(f"perl -e 'warn \"no card\"; {rest}'"))
+            self.violates_nothing(once(f"perl -e 'warn \"no card\"; {rest}'"))
 
     def test_a_panic_has_a_stack_or_ends_its_process(self) -> None:
-        self.passes(once("echo 'panic: false'; echo 'fatal error: none'; /bin/false; sleep 1; exit 2"))
+        self.violates_nothing(once("echo 'panic: false'; echo 'fatal error: none'; /bin/false; sleep 1; exit 2"))
         self.violates(NO_CRASH, once("printf 'panic: false\\n\\ngoroutine 1 [running]:\\n'; sleep 99"))
 
     def test_a_probe_may_assert_if_the_command_waits_for_it_or_it_is_expected(self) -> None:
         def running(command: str, **options: object) -> dict:
             return {"nodes": {"n1": command}, "files": {"a.py": "import os; assert os.path.exists('up')"}, **options}
 
-        self.passes(running("until python3 -S a.py; do sleep 1; touch up; done; sleep 99"))
-        self.passes(running("sleep 1; touch up; sleep 99", ready={"n1": "python3 -S a.py"}))
-        self.passes(running("while sleep 4; do python3 -S a.py; done", expected_ends="a[.]py"))
+        self.violates_nothing(running("until python3 -S a.py; do sleep 1; touch up; done; sleep 99"))
+        self.violates_nothing(running("sleep 1; touch up; sleep 99", ready={"n1": "python3 -S a.py"}))
+        self.violates_nothing(running("while sleep 4; do python3 -S a.py; done", expected_ends="a[.]py"))
         self.violates(NO_CRASH, running("until python3 -S a.py; do sleep 1; done"))
         self.violates(NO_CRASH, running("until python3 -S a.py; do sleep 1; done 2>&1"))
         self.violates(NO_CRASH, running("until true wait_for_a.py; do sleep 1; done; python3 -S a.py; sleep 99"))
@@ -223,8 +228,9 @@ class ProcessEnds(ScenarioRuns):
     def test_a_graceful_stop_must_not_crash(self) -> None:
         self.violates(NO_CRASH, on_sigterm("os.abort()"), **STOP)
         self.violates(NO_CRASH, on_sigterm("raise OSError"), **STOP)
-        self.assertIn("status 3 after its stop", str(self.passes(on_sigterm("os._exit(3)"), **STOP)["warnings"]))
-        self.assertFalse(self.passes({**on_sigterm("pass"), "stop_signal": "SIGINT"}, **STOP).get("warnings"))
+        self.assertIn(
+            "status 3 after its stop", str(self.violates_nothing(on_sigterm("os._exit(3)"), **STOP)["warnings"]))
+        self.assertFalse(self.violates_nothing({**on_sigterm("pass"), "stop_signal": "SIGINT"}, **STOP).get("warnings"))
 
 
 if __name__ == "__main__":

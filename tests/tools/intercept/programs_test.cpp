@@ -159,7 +159,7 @@ TEST_CASE("files have simulated timestamps, and nothing is written to the real m
 
 TEST_CASE("an unknown system call fails and is reported with its program") {
   NEEDS(need::seccomp());
-  const Logged ran = logged(alone("unknown"));
+  const Logged ran = logged(alone("unknown"), R"({"check": ["programs", "suspicion.unsupported_call"]})");
   CHECK(ran.status == 1);
   CHECK(has(ran.out, "python3 on n1 made the unsupported system call perf_event_open"));
   CHECK(printed_by(alone("unknown"), R"({"check": ["programs", "!programs.calls_known"]})") == Lines{"n1: 0.0 -1"});
@@ -167,7 +167,8 @@ TEST_CASE("an unknown system call fails and is reported with its program") {
 
 TEST_CASE("a panic is a finding, though the process lives on") {
   NEEDS(need::seccomp());
-  const Logged ran = logged(R"({"n1": "echo '==1==ERROR: AddressSanitizer: heap-use-after-free'; exec sleep 99"})");
+  const Logged ran = logged(R"({"n1": "echo '==1==ERROR: AddressSanitizer: heap-use-after-free'; exec sleep 99"})",
+                            R"({"check": ["programs", "suspicion.crash_report"]})");
   CHECK(ran.status == 1);
   CHECK(has(ran.out, "programs.no_report"));
 }

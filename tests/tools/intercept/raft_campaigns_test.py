@@ -61,13 +61,13 @@ class Scale(ScenarioRuns):
 
     def overrides(self, steps: list, **duration: object) -> list[str]:
         self.write(scripted(n1=steps), duration={"max": "2s", **duration})
-        return self.fuzz("1", status=0)[1]["overrides"]
+        return self.fuzz("1", status=4)[1]["overrides"]  # it has no faults
 
     def test_a_campaign_is_scaled_to_the_first_election(self) -> None:
         for steps, scale in [([FOLLOWER, 11, LEADER], "16"), ([5, FOLLOWER, 0.2, LEADER], "0.25")]:
             with self.subTest(scale):
                 self.assertEqual(self.overrides(steps, election="1s"), ["--set", f"duration.scale={scale}"])
-                self.call("fuzz", "--resume", "out", status=0)
+                self.call("fuzz", "--resume", "out", status=4)
 
     def test_a_campaign_is_left_alone_without_a_reason_to_scale_it(self) -> None:
         for steps in ([FOLLOWER, 0.7, LEADER], [FOLLOWER, LEADER], [FOLLOWER]):
@@ -79,7 +79,7 @@ class Scale(ScenarioRuns):
 class Activity(ScenarioRuns):
     def campaign(self, system: dict, check: list[str]) -> str:
         self.write(system, duration="3s", check=["raft.election_safety", *check])
-        return self.fuzz("1..2", status=0)[0]
+        return self.fuzz("1..2", status=4)[0]
 
     def test_the_hard_cases_are_counted_over_all_seeds(self) -> None:
         log = {"base": 0, "from": 1, "entries": [[1, "a"], [1, "b"]], "voters": ["n1", "n2"]}
@@ -117,7 +117,7 @@ class HiddenFailures(ScenarioRuns):
         self.assertIn(f"--set '{option}'", self.fuzz("1", status=1)[0])
         shutil.copytree(self.directory / "out", self.directory / "known")
         self.assertIn("after the known failure of raft.monotonic_term, raft.election_safety is violated too",
-                      self.fuzz("1", "--known", "known", status=0)[0])
+                      self.fuzz("1", "--known", "known", status=4)[0])
         self.assertIn("failure: raft.election_safety", self.fuzz("1", "--set", option, status=1)[0])
 
     def test_a_panic_is_quoted_by_its_message_and_minimized(self) -> None:

@@ -32,7 +32,7 @@ def scenario(feed, damage):
         "recovery_timeout": "20s",
     }
     whole = {
-        "orrery": 1, "name": feed, "strict": True, "duration": "40s", "recovery": "29s", "system": system,
+        "orrery": 1, "name": feed, "duration": "40s", "recovery": "29s", "system": system,
         "faults": [{"at": "10s", "crash": "servers", "lose": "nothing", "for": "100ms"}],
         "check": ["programs", "!evidence.checks", "!evidence.load", "!suspicion.test_failure"],
     }

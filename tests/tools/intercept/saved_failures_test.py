@@ -23,6 +23,7 @@ from test_images import host_program, tar_of  # noqa: E402
 from unittest_summary import nightly, run_and_summarise, slow  # noqa: E402
 
 LATE_CRASH = 'faults=[{"at": "700ms", "crash": "n1", "lose": "nothing", "for": "100ms"}]'
+RAFT_WITHOUT_FAULTS = ["raft", "!evidence.faults", "!evidence.load"]
 
 
 class SavedFailures(ScenarioRuns):
@@ -115,7 +116,7 @@ class SavedFailures(ScenarioRuns):
         self.assertRegex(self.call("recheck", "out", status=1), "the original scenario, s.json: 0 of")
 
     def test_a_seed_that_was_chosen_says_nothing_about_the_failure_rate(self):
-        self.write({"kind": "raft"}, duration="1s", mutants=["raft.vote_not_durable"], check=["raft"])
+        self.write({"kind": "raft"}, duration="1s", mutants=["raft.vote_not_durable"], check=RAFT_WITHOUT_FAULTS)
         self.fuzz("42..42", "--no-shrink", status=1)
         self.assertIn("none of 299 seeds", self.call("recheck", "out", "--set", "mutants=[]", status=0))
 
@@ -143,7 +144,7 @@ class SavedFailures(ScenarioRuns):
         self.call("run", "s.pack", status=0)
 
     def test_recheck_of_a_cpp_system(self):
-        self.write({"kind": "raft"}, duration="1s", check=["raft"])
+        self.write({"kind": "raft"}, duration="1s", check=RAFT_WITHOUT_FAULTS)
         self.fuzz("1..3", "--mutant", "raft.vote_not_durable", status=1)
         self.call("recheck", "out", status=1)
         self.call("recheck", "out", "--set", "mutants=null", "--seeds", "3", status=0)

@@ -13,6 +13,8 @@ import needs
 
 
 class ScenarioRuns(unittest.TestCase):
+    promoted: tuple[str, ...] = ()  # suspicions that write() adds to "check", for tests about their violations
+
     def setUp(self) -> None:
         self.orrery = str(pathlib.Path(sys.argv[1]).resolve())
         needs.seccomp(self.orrery)
@@ -29,6 +31,8 @@ class ScenarioRuns(unittest.TestCase):
             "check": ["programs"],
             **rest,
         }
+        if self.promoted:
+            scenario["check"] = [*scenario["check"], *(f"suspicion.{name}" for name in self.promoted)]
         (self.directory / "s.json").write_text(json.dumps(scenario))
 
     def call(self, *arguments: str, status: int | None) -> str:
@@ -45,13 +49,19 @@ class ScenarioRuns(unittest.TestCase):
         self.assertIn(ran.returncode, (0, 1, 4) if status is None else (status,), ran.stdout + ran.stderr)
         return ran.stdout + ran.stderr
 
-    def result(self, system: dict, status: int, **rest: object) -> dict:
+    def result(self, system: dict, status: int | None, **rest: object) -> dict:
         self.write(system, **rest)
         printed = self.call("run", "s.json", "--json", "--log", "s.log", status=status)
         return json.JSONDecoder().raw_decode(printed)[0]["results"][0]
 
     def passes(self, system: dict, **rest: object) -> dict:
         return self.result(system, 0, **rest)
+
+    def violates_nothing(self, system: dict, **rest: object) -> dict:
+        """For a scenario that may be too small to pass, or may raise a suspicion that is not promoted."""
+        result = self.result(system, None, **rest)
+        self.assertIn(result["verdict"], ("passed", "undecided"), result)
+        return result
 
     def violates(self, claim: str, system: dict, **rest: object) -> dict:
         violation = self.result(system, 1, **rest)["violations"][0]

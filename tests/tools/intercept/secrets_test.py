@@ -152,7 +152,7 @@ class Compose(Secrets):
         needs.program("redis-server")
         os.environ["TOKEN"] = MARK
         self.new({"db": {"image": "redis", "command": "--requirepass $TOKEN"}}, "--no-images")
-        self.call("run", "x", "--set", "faults=[]", "--set", "strict=false", "--log", "s.log", status=0)
+        self.call("run", "x", "--set", "faults=[]", "--log", "s.log", status=None)
         self.call("draw", "x", "--set", "faults=[]", "--view", "timeline", "--to", "1.2s", "-o", "d.svg", status=0)
         self.assertNotRegex((self.directory / "s.log").read_text(), "NOAUTH|WRONGPASS")
         self.assert_no_output_has_the_secret()

@@ -22,7 +22,7 @@ echo "status $status"
 ASK = "bash /node/get.sh"
 ASSERT = "echo assert=always name=fine holds=true"
 CRASH = {"id": "kill", "at": "1s", "crash": "web", "lose": "nothing", "for": "500ms"}
-STRICT = {"strict": True, "duration": "20s", "recovery": "10s", "budget": {"nodes": 1}, "faults": [CRASH]}
+FAULTY = {"duration": "20s", "recovery": "10s", "budget": {"nodes": 1}, "faults": [CRASH]}
 
 
 def repeated(command: str, times: int = 8) -> str:

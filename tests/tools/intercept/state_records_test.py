@@ -71,7 +71,7 @@ class StateRecords(ScenarioRuns):
         self.assertIn("n1 printed a state record that is not valid JSON", report)
         self.assertIn('"lock" is none of waiting, held', report)
         self.write(printing(n1=[{"lock": "acquired"}]))
-        self.assertIn("unchecked.record", self.call("run", "s.json", "--strict", status=4))
+        self.assertIn("unchecked.record", self.call("run", "s.json", status=4))
 
     def test_the_report_lists_the_rules_that_lacked_fields(self) -> None:
         self.write(printing(n1=[LEADER]))
@@ -152,7 +152,7 @@ class StateRecords(ScenarioRuns):
     def test_the_records_of_servers_without_clients_count_as_operations(self) -> None:
         rings = [{"ring": ["a"], "owners": {"k": "a"}}] * 5
         self.write(printing(n1=rings), faults=[{"at": "250ms", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
-                   strict=True, recovery="2s", duration="3s", check=["ring"])
+                   recovery="2s", duration="3s", check=["ring"])
         self.call("fuzz", "s.json", "--seeds", "1", status=0)
 
     def test_a_missing_file_of_the_project_is_reported_with_its_command(self) -> None:
@@ -162,7 +162,7 @@ class StateRecords(ScenarioRuns):
         self.passes(system)
 
     def test_a_named_kind_without_records_is_undecided(self) -> None:
-        self.write(printing(n1=[{"msg": "hello", **LEADER}]), check=["programs", "raft"], strict=True)
+        self.write(printing(n1=[{"msg": "hello", **LEADER}]), check=["programs", "raft"])
         self.assertIn('"raft" is in "check", but no state record', self.call("run", "s.json", status=4))
 
     def test_rules_without_records_raise_no_doubt_about_a_pending_fault(self) -> None:

@@ -84,8 +84,8 @@ class SyscallFaults(ScenarioRuns):
     def test_a_call_that_does_not_come_before_the_recovery_period(self) -> None:
         crash = {"crash": "n1", "syscall": "rename", "for": "1s"}
         self.write(python(STEPS), faults=[{"at": "1s", **crash}], calm="5s")
-        self.assertIn("never fired", self.call("run", "s.json", status=1))
-        self.passes(python(STEPS), faults=[{"every": "1s", **crash}], calm="5s", budget="none")
+        self.assertIn("never fired", self.call("run", "s.json", status=4))
+        self.violates_nothing(python(STEPS), faults=[{"every": "1s", **crash}], calm="5s", budget="none")
         self.assertEqual(len(self.times("| ends")), 1)
 
     def test_blind_pauses_find_a_race_in_rare_code_and_it_replays(self) -> None:

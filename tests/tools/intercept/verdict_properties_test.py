@@ -1,4 +1,4 @@
-"""Two properties of strict mode, on generated inputs with fixed seeds.
+"""Two properties of verdicts, on generated inputs with fixed seeds.
 
 Output that is not a record never turns a pass into a violation. A campaign without its load, its checks or its faults
 never passes.
@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 from scenario_runs import ScenarioRuns  # noqa: E402
-from small_service import ASK, ASSERT, STRICT, doubts, repeated, service  # noqa: E402
+from small_service import ASK, ASSERT, FAULTY, doubts, repeated, service  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 TRACEBACK = 'Traceback (most recent call last):\n  File "@FILE", line 7, in @FUNCTION\n    run()\n' \
@@ -87,18 +87,18 @@ class Output(ScenarioRuns):
 
     @slow
     def test_it_never_turns_a_pass_into_a_violation(self) -> None:
-        self.passes(self.noisy(0, 0), **STRICT)
+        self.passes(self.noisy(0, 0), **FAULTY)
         raised = set()
         for seed in range(40):
             with self.subTest(seed):
-                raised |= doubts(self.result(self.noisy(seed, 10), 4, **STRICT))
+                raised |= doubts(self.result(self.noisy(seed, 10), 4, **FAULTY))
         guesses = ("crash_report", "exception", "logged_error", "invalid_assertion", "unchecked_history")
         self.assertLessEqual({f"suspicion.{name}" for name in guesses}, raised)
 
     @slow
     def test_it_hides_no_violation(self) -> None:
         for seed in range(3):
-            self.violates("assert: fine", self.noisy(seed, 10, ASSERT.replace("true", "false")), **STRICT)
+            self.violates("assert: fine", self.noisy(seed, 10, ASSERT.replace("true", "false")), **FAULTY)
 
 
 def random_fault(draw: random.Random, node: str) -> dict:
@@ -115,7 +115,7 @@ def without_faults(fault: dict, node: str) -> list[dict]:
 
 class Evidence(ScenarioRuns):
     def campaign(self, scenario: dict, status: int) -> None:
-        (self.directory / "s.json").write_text(json.dumps({"orrery": 1, "name": "test", **STRICT, **scenario}))
+        (self.directory / "s.json").write_text(json.dumps({"orrery": 1, "name": "test", **FAULTY, **scenario}))
         with self.subTest(str({**scenario, "system": {**scenario["system"], "files": ""}})):
             text = self.call("fuzz", "s.json", "--seeds", "1", "--no-baseline", status=status)
             self.assertEqual("confidence" in text, status == 0)

@@ -95,7 +95,7 @@ class GitHubTest(unittest.TestCase):
         self.add_ci("crash-or-not.json", "ring.json")
         self.assertNotRegex((self.checkout / self.SCENARIOS_FILE).read_text(), "privileged|SYS_ADMIN")
         summary = self.summary_of_job(0, ["junit", "run"], self.SCENARIOS_FILE)
-        self.assertIn("3 results: 3 as expected", summary)
+        self.assertIn("3 results: 3 passed", summary)
         self.assertEqual(json.loads((self.uploaded / "report.json").read_text())["seeds_run"], 10)
 
     def test_scenarios_without_faults_are_only_run(self):
@@ -132,7 +132,7 @@ class GitHubTest(unittest.TestCase):
     @slow
     def test_a_campaign_without_faults_fails_the_job(self):
         self.new_project(ORRERY, ["--version"])
-        self.change_scenario(faults=[], strict=False)
+        self.change_scenario(faults=[])
         self.assertIn("no fault fired", self.summary_of_job(4, ["junit", "tests"]))
 
     @slow

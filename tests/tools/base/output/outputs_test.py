@@ -30,7 +30,7 @@ ORRERY = pathlib.Path(sys.argv[1]).resolve()
 BAD_INPUT = 2
 INTERRUPTED = 130
 PASSING = {"name": "Passing", "duration": "1s", "system": {"kind": "raft", "nodes": 3},
-           "workload": [{"kind": "kv", "clients": 1, "rate": "10/s"}]}
+           "workload": [{"kind": "kv", "clients": 1, "rate": "10/s"}], "check": ["raft", "!evidence.faults"]}
 FAILING = {**PASSING, "name": "Failing", "check": [{"id": "no_leader", "never": "count(leader) > 0"}]}
 PROGRAMS = {"name": "Programs", "duration": "1s", "check": ["programs.runs_on"],
             "system": {"kind": "programs", "nodes": {"n1": "sh -c 'echo up; exec sleep 9'"}}}

@@ -62,7 +62,7 @@ TEST_CASE("a crash during a check names the property being checked") {
   const Folder folder;
   const Ran ran = fatal({"run", folder.write("f.json", scenario), "--mutant", "fatal.claim"});
   CHECK(ran.status == 1);
-  CHECK(has(ran.out, "Fatal: crash, NOT as expected"));
+  CHECK(ran.out.starts_with("failed: the code under test crashed"));
   CHECK(has(ran.out, "event 4 at 30ms: n1, timer tick, judging fatal.is_well"));
 }
 

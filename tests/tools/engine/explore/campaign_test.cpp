@@ -42,7 +42,7 @@ nlohmann::json untimed_report(const Ran& ran) {
 TEST_CASE("a campaign explores from rare states, finds what no seed does, and reports it like any failure") {
   const ExploringCampaign campaign(stale_votes);
   const Ran plain = campaign.fuzz({"--json"});
-  CHECK(plain.status == 0);
+  CHECK(plain.status == 4);  // it has no load
   CHECK_FALSE(untimed_report(plain)["results"][0].contains("explored"));
 
   const std::string out = campaign.folder.at("out");

@@ -145,7 +145,7 @@ TEST_CASE("a search checks the scenario's own invariants") {
 
 TEST_CASE("a proof has evidence, which does not depend on how the work was done") {
   const std::string file = raft_checking(R"("raft", "linearizable", {"id": "one", "never": "count(leader) > 1"})");
-  Words words{"--strict", "--crashes", "1", "--op", "put x 1", "--instant-disks"};
+  Words words{"--crashes", "1", "--op", "put x 1", "--instant-disks"};
   const Explored proof = explored("-", words, file);
   CHECK(proof.status == 0);
   CHECK(proof.report["verdict"] == "passed");
@@ -153,7 +153,7 @@ TEST_CASE("a proof has evidence, which does not depend on how the work was done"
     CHECK(proof.report["evidence"][key] > 0);
   words.insert(words.end(), {"--jobs", "2", "--no-reduction"});
   CHECK(explored("-", words, file).report["evidence"] == proof.report["evidence"]);
-  CHECK(explored("-", {"--strict", "--terms", "0", "--op", "put x 1"}, raft_checking(R"("raft")")).status == 4);
+  CHECK(explored("-", {"--terms", "0", "--op", "put x 1"}, raft_checking(R"("raft")")).status == 4);
 }
 
 TEST_CASE("what a search was asked to check and did not is a doubt") {
@@ -166,13 +166,11 @@ TEST_CASE("what a search was asked to check and did not is a doubt") {
            {R"("linearizable")", "unchecked.property"}}) {
     const std::string file = raft_checking(R"("raft", )" + item);
     INFO(file);
-    const Explored lenient = explored("-", {}, file);
-    CHECK(lenient.status == 0);
-    CHECK(lenient.report["verdict"] == "undecided");
-    const Ran strict = orrery({"explore", "-", "--strict"}, file);
-    CHECK(strict.status == 4);
-    CHECK(strict.out.find("doubt:       " + doubt) != std::string::npos);
-    CHECK(explored("-", {"--strict"}, raft_checking(fmt::format(R"("raft", {}, "!{}")", item, doubt))).status == 0);
+    const Ran ran = orrery({"explore", "-"}, file);
+    CHECK(ran.status == 4);
+    CHECK(ran.out.starts_with("undecided: "));
+    CHECK(ran.out.find("doubt:       " + doubt) != std::string::npos);
+    CHECK(explored("-", {}, raft_checking(fmt::format(R"("raft", {}, "!{}")", item, doubt))).status == 0);
   }
 }
 

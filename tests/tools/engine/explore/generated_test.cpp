@@ -86,7 +86,8 @@ TEST_CASE("a static variable, or a checker that sees nothing, gives neither a pr
   const std::string file = folder.write("generated.json", recipe.scenario());
   const auto explored = [&] { return tools::testbed({&system}, {"explore", file, "--timers", "1", "--time", "1h"}); };
   const auto fuzzed = [&] {
-    return tools::testbed({&system}, {"fuzz", file, "--seeds", "1..60", "--out", folder.at("out")});
+    return tools::testbed({&system}, {"fuzz", file, "--seeds", "1..60", "--set", R"(check=["!evidence.faults"])",
+                                      "--out", folder.at("out")});
   };
   CHECK(explored().status == 0);
   CHECK(fuzzed().status == 0);

@@ -27,7 +27,7 @@ bool has(const std::string& text, std::string_view part) { return text.find(part
 
 /// A campaign in one process, so that the second seed that stumbles knows of the first.
 Ran fuzz(const std::string& file, const std::string& mutant, std::vector<std::string> more) {
-  std::vector<std::string> arguments{"fuzz", file, "--mutant", mutant, "--jobs", "1"};
+  std::vector<std::string> arguments{"fuzz", file, "--mutant", mutant, "--jobs", "1", "--no-baseline"};
   arguments.insert(arguments.end(), more.begin(), more.end());
   return testbed({&planted::system()}, std::move(arguments));
 }

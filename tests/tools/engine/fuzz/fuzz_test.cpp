@@ -508,13 +508,13 @@ TEST_CASE("several scenarios, a time instead of a number, what fires in no seed"
   CHECK(report.at("seeds") == "7,3");
   CHECK(report.at("failures").size() == 2);
   CHECK(report.at("failures").at(0).at("seed") == 3);
-  CHECK(report.at("shortfalls").at(0) == Json{{"scenario", 0}, {"kind", "fault"}, {"name", "never"}});
+  CHECK(report.at("results").at(0).at("doubts").at(0).at("id") == "fault:never");
   Ran timed;
   for (const char* time : {"400ms", "4s", "40s"}) {  // on a busy machine the time may be up before the first seed
     timed = fuzz(file + "#a", {"--time", time, "--base", "100"});
     if (report_of(timed).at("seeds_run") > 0) break;
   }
-  CHECK(timed.status == 1);
+  CHECK(timed.status == 4);
   CHECK(report_of(timed).at("seeds") == "100..");
   CHECK(report_of(timed).at("seeds_run") > 0);
 }

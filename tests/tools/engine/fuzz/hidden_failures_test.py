@@ -54,12 +54,13 @@ class HiddenFailures(unittest.TestCase):
                 file.write_text(json.dumps({
                     "name": "skipped", "duration": "1s", "system": {"kind": "raft", "nodes": nodes},
                     "faults": [{"id": "power", "every": "100ms", "times": 3, "crash": "1 of servers", "for": "50ms"}]}))
-                report = subprocess.check_output(
-                    [sys.argv[1], "fuzz", file, "--seeds", "1..2", "--out", file.parent / str(nodes)], text=True)
+                report = subprocess.run(
+                    [sys.argv[1], "fuzz", file, "--seeds", "1..2", "--out", file.parent / str(nodes)],
+                    capture_output=True, text=True, check=False).stdout
                 self.assertEqual('"power" never fired' in report, nodes == 2)
                 junit = ElementTree.parse(file.parent / str(nodes) / "junit.xml")
                 self.assertEqual(junit.find(".//testcase[@name='fault power']/skipped") is not None, nodes == 2)
-                report = subprocess.check_output([sys.argv[1], "run", file], text=True)
+                report = subprocess.run([sys.argv[1], "run", file], capture_output=True, text=True, check=False).stdout
                 self.assertEqual('"power" never fired' in report, nodes == 2)
 
     @slow

@@ -30,7 +30,9 @@ struct PlantedFile {
   std::string file = folder.write("planted.json", scenario_text);
 };
 
+/// The seeded bugs need no fault, so a campaign would often end with its run without faults.
 [[nodiscard]] inline tools::Ran orrery(std::vector<std::string> arguments) {
+  if (arguments.at(0) == "fuzz") arguments.emplace_back("--no-baseline");
   return tools::testbed({&echo::system(), &system()}, std::move(arguments));
 }
 

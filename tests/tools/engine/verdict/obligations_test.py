@@ -23,7 +23,7 @@ from unittest_summary import components, nightly, run_and_summarise, slow  # noq
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SYSTEMS = ("cluster echo failover heartbeats keyspace lease-lock placement raft raft-lock redlock session-lock "
            "sharded-kv swim transactions").split()
-RAFT = {"name": "raft", "strict": True, "duration": "6s", "recovery": "4s", "system": {"kind": "raft", "nodes": 3},
+RAFT = {"name": "raft", "duration": "6s", "recovery": "4s", "system": {"kind": "raft", "nodes": 3},
         "workload": [{"id": "kv", "kind": "kv", "clients": 1, "rate": "10/s"}],
         "faults": [{"id": "pause", "at": "1s", "pause": "n1", "for": "100ms"}]}
 
@@ -58,7 +58,7 @@ class Commands(unittest.TestCase):
 class BuiltInSystems(Commands):
     def test_a_fault_that_only_some_seeds_have_and_none_fires(self):
         for words in (("fuzz", "--seeds=1..8"), ("run", "--set=seed=1", "--set=runs=8")):
-            result = self.result(4, *words, "fault-never-fires.json", "--strict")
+            result = self.result(4, *words, "fault-never-fires.json")
             self.assertEqual([each["id"] for each in result["doubts"]], ["fault:crash_on_snapshot"])
             fired = {each["id"]: each["fired"] for each in result["faults"]}
             self.assertEqual(fired["crash_on_snapshot"], 0)
@@ -98,7 +98,7 @@ class BuiltInSystems(Commands):
                                      ({"kind": "raft-lock"}, "locks", "majority of servers"),
                                      ({"kind": "redlock"}, "locks", "majority of servers")):
             with self.subTest(system=system):
-                scenario = {"name": "lost", "strict": True, "duration": "40s", "system": {**system, "nodes": 3},
+                scenario = {"name": "lost", "duration": "40s", "system": {**system, "nodes": 3},
                             "budget": {"nodes": 3},
                             "workload": [{"kind": load, "clients": 2, "rate": "2/s"}],
                             "faults": [{"at": "5s", "crash": target, "permanent": True}]}
@@ -130,9 +130,9 @@ class BuiltInSystems(Commands):
         for words in (("run",), ("fuzz", "--seeds=2")):
             self.assertEqual(self.open_ids(4, *words, limited), {"limit:raft.leaderless.max"})
 
-    def test_a_fault_without_effect_is_a_doubt_in_both_modes(self):
+    def test_a_fault_without_effect_is_a_doubt_whatever_strict_says(self):
         self.assertEqual(self.open_ids(4, "run", "pause-dead.json"), {"fault:gc"})
-        self.assertEqual(self.open_ids(0, "run", "pause-dead.json", "--set=strict=false"), {"fault:gc"})
+        self.assertEqual(self.open_ids(4, "run", "pause-dead.json", "--set=strict=false"), {"fault:gc"})
 
     def test_a_fault_without_effect_is_no_evidence(self):
         scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms"}],
@@ -202,7 +202,7 @@ class UnmodifiedBinaries(Commands):
                     "system": {"kind": "programs", "nodes": {"n1": "sleep 99"}, "leader": r"leads (?<term>\d+)"},
                     "faults": [{"at": "1s", "crash": "leader", "for": "1ms"}],
                     "check": ["programs", {"id": "bounded", "never": "leader.term > 9"}]}
-        doubts = self.result(4, "run", self.write(scenario), "--strict")["doubts"]
+        doubts = self.result(4, "run", self.write(scenario))["doubts"]
         self.assertEqual({each["cause"] or each["id"] for each in doubts}, {"pattern:leader"})
 
     @components
@@ -231,7 +231,7 @@ def generated(kind, draw):
     def pause(name, **more):
         return {"id": name, "at": f"{draw.randint(100, 900)}ms", "pause": "1 of servers", "for": "1ms", **more}
 
-    return {"name": kind, "strict": True, "seed": 1, "runs": 8, "duration": "3s", "recovery": "1s", "budget": "none",
+    return {"name": kind, "seed": 1, "runs": 8, "duration": "3s", "recovery": "1s", "budget": "none",
             "generate": ["system", "network", "disk", "workload"], "system": {"kind": kind},
             "faults": [pause("plain"), {"pick": [pause("first"), pause("second")]}, pause("maybe", chance=0.7)],
             "check": [{"id": "someone", "always": "count(servers) >= 0"},
@@ -298,7 +298,7 @@ class GeneratedScenarios(Commands):
 
         draw = random.Random(kind)
         for scenario in (generated(kind, draw), draw.choice(list(broken_versions(generated(kind, draw)))[4:6])[2],
-                         {"name": kind, "strict": True, "seed": 1, "runs": 8, "generate": "all",
+                         {"name": kind, "seed": 1, "runs": 8, "generate": "all",
                           "system": {"kind": kind}}):
             name = self.write(scenario)
             shards = draw.randint(2, 4)

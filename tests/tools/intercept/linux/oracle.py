@@ -106,7 +106,7 @@ def run_as_node(orrery: str, command: str, directory: pathlib.Path, seconds: flo
     scenario = {"orrery": 1, "name": "one node", "duration": duration, "check": ["programs.runs_on"],
                 "system": {"kind": "programs", "nodes": {"n1": command}}}
     run = run_scenario(orrery, scenario, directory, seconds, {"PATH": SYSTEM_PATH})
-    ended_normally = run.status in (0, 1) and run.result["outcome"] in ("pass", "violation")
+    ended_normally = run.status in (0, 1, 4) and run.result["outcome"] in ("pass", "violation")
     report = "" if ended_normally else f"orrery ended with status {run.status}: {run.stdout}{run.stderr}"
     return Output(run.printed(), run.status is None, report)
 

@@ -26,6 +26,8 @@ from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 SCENARIOS = oracle.DATA / "scenarios"
+GRAVE_SUSPICIONS = {f"suspicion.{name}"
+                    for name in ("crash_report", "exception", "no_answers", "port_closed", "unsupported_call")}
 
 
 def load(name: str) -> Any:
@@ -61,6 +63,7 @@ class Case(unittest.TestCase):
     def passes(self, scenario: Any, **environment: str) -> oracle.Run:
         run = self.start(scenario, **environment)
         self.assertEqual(run.result["outcome"], "pass", f"{run.result['violations']}\n{run.stderr}{run.log[-2000:]}")
+        self.assertFalse({each["name"] for each in run.result["doubts"]} & GRAVE_SUSPICIONS, run.result["doubts"])
         return run
 
     def violates(self, scenario: Any, claim: str) -> str:
@@ -276,7 +279,9 @@ class Servers(Case):
 
     def test_redis_on_loopback_serves_no_other_node(self) -> None:
         needs.program("redis-server")
-        self.assertIn("loopback only", self.violates("redis-loopback-only", "programs.answers"))
+        scenario = load("redis-loopback-only")
+        scenario["check"] = [*scenario.get("check", ["programs"]), "suspicion.no_answers"]
+        self.assertIn("loopback only", self.violates(scenario, "programs.answers"))
 
     def test_redis_in_protected_mode_serves_a_local_client(self) -> None:
         needs.program("redis-server")

@@ -27,7 +27,7 @@ TEST_CASE("the summary of a campaign escapes user-supplied names") {
   const std::string file = folder.write("a`b.json", scenario);
   const std::string summary = folder.at("s.md");
   const Ran ran = orrery({"fuzz", file, "--seeds", "2", "--jobs", "1", "--summary", summary});
-  CHECK(ran.status == 0);
+  CHECK(ran.status == 4);  // it has no faults
   CHECK(ran.out.find('\x1b') == std::string::npos);
   const std::string text = read_file(summary).value();
   CHECK(text.find("\n## \\<script\\>\\|\\`x\\` \\[31m\n") != std::string::npos);

@@ -263,7 +263,7 @@ class CorrectedFigures(ScenarioTest):
 
 
 class BadSystemsDoNotLookGood(ScenarioTest):
-    LOCK = {"name": "t", "duration": "20s", "strict": True, "system": {"kind": "lease-lock", "lease": "300s"},
+    LOCK = {"name": "t", "duration": "20s", "system": {"kind": "lease-lock", "lease": "300s"},
             "workload": [{"kind": "locks", "clients": 3, "think": "50ms", "keys": 1, "timeout": "600s"}],
             "faults": [{"from": "5s", "when": "fact HoldBegan", "crash": "trigger", "for": "1s"}]}
 
@@ -319,11 +319,11 @@ class Reports(ScenarioTest):
     def test_a_sweep_is_one_table_that_says_which_settings_meet_a_limit(self):
         lines = self.orrery("run", {**SWEEP, "expect": {"stats": {"service.outage.max": "< 900ms"}}},
                             statuses=(1,)).splitlines()
-        self.assertLessEqual(len(lines), 9, lines)
-        self.assertRegex(lines[3], r"election_timeout +verdict +median +max .* service.outage.max < 900ms$")
-        self.assertRegex(lines[4], r"^  150ms..300ms +passed +\d+ms +\d+ms .* yes$")
-        self.assertRegex(lines[5], r"^  1s..2s +violated .* NO \([\d.]+s\)$")
-        self.assertIn("no 99th percentile with fewer than 100 samples: outage", lines[6])
+        self.assertLessEqual(len(lines), 10, lines)
+        self.assertRegex(lines[4], r"election_timeout +verdict +median +max .* service.outage.max < 900ms$")
+        self.assertRegex(lines[5], r"^  150ms..300ms +passed +\d+ms +\d+ms .* yes$")
+        self.assertRegex(lines[6], r"^  1s..2s +violated .* NO \([\d.]+s\)$")
+        self.assertIn("no 99th percentile with fewer than 100 samples: outage", lines[7])
 
     def test_fuzz_agrees_with_run_to_the_digits_that_it_keeps(self):
         for ran, fuzzed in zip(self.results("run", SWEEP), self.results("fuzz", SWEEP, "--seeds", "1..6"), strict=True):

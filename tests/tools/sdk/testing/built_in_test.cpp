@@ -55,7 +55,7 @@ Task<> submitter(Node& node) {
 
 template <class Machine>
 Test& replicate(Test& test) {
-  test.faults({}).strict().nodes("server", 3, Replicated(Machine())).nodes("client", 2, submitter<Machine>);
+  test.faults({}).nodes("server", 3, Replicated(Machine())).nodes("client", 2, submitter<Machine>);
   return test.eventually("an answer", 3s, [](Seen) { return true; });
 }
 
@@ -95,7 +95,7 @@ TEST_CASE_FIXTURE(Fixture, "a result that no server computed is not linearizable
 }
 
 TEST_CASE_FIXTURE(Fixture, "servers that answer no command do not pass") {
-  const Report report = test.faults({}).strict().nodes("server", 3, Replicated(Sum())).fuzz({.seeds = 3});
+  const Report report = test.faults({}).nodes("server", 3, Replicated(Sum())).fuzz({.seeds = 3});
   CHECK(!report.passed);
   CHECK(text_of(report) == Contains("no client got a result"));
 }
@@ -106,7 +106,7 @@ TEST_CASE_FIXTURE(Fixture, "submit() needs servers for its state machine") {
 }
 
 TEST_CASE_FIXTURE(Fixture, "leases exclude each other, and their tokens grow, under all faults") {
-  test.faults({}).strict().conforms_to("lock").node("locks", LeaseServer());
+  test.faults({}).conforms_to("lock").node("locks", LeaseServer());
   test.nodes("client", 3, [](Node& node) -> Task<> {
     for (;;) {
       const auto lease = co_await acquire(node, "a", 100ms, 300ms);

@@ -108,11 +108,11 @@ constexpr std::array<Escape, 5> escapes{{
      [] { return std::ofstream(std::getenv("ORRERY_OUT") + std::string("/log")) << "a", 0; }},
 }};
 
-void check_escapes_fail(bool is_strict) {
+TEST_CASE("a call that leaves the simulation fails a test, with its stack") {
   for (const Escape& escape : escapes) {
     Fixture fixture;
     add_node(fixture.test, escape.call);
-    const Report report = (is_strict ? fixture.test.strict() : fixture.test).fuzz({.seeds = 2});
+    const Report report = fixture.test.fuzz({.seeds = 2});
     CHECK(report.verdict == Report::Verdict::violated);
     CHECK(text_of(report) == Contains((std::string("caller ") + escape.words).c_str()));
     CHECK(text_of(report) == Contains(escape.doubt));
@@ -121,14 +121,11 @@ void check_escapes_fail(bool is_strict) {
   }
 }
 
-TEST_CASE("a call that leaves the simulation fails a test, with its stack") { check_escapes_fail(false); }
-TEST_CASE("it fails a strict test in the same way" * tier::slow()) { check_escapes_fail(true); }
-
 TEST_CASE("a test can allow such a call") {
   for (const Escape& escape : escapes) {
     Fixture fixture;
     add_node(fixture.test, escape.call);
-    const Report allowed = fixture.test.strict().dismiss("evidence.faults").dismiss(escape.doubt).fuzz({.seeds = 2});
+    const Report allowed = fixture.test.dismiss(escape.doubt).fuzz({.seeds = 2});
     CHECK_MESSAGE(allowed.passed, allowed.text);
   }
 }

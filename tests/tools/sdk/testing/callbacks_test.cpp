@@ -36,7 +36,7 @@ TEST_CASE_FIXTURE(Fixture, "timers call back in the order of their times, unless
 }
 
 TEST_CASE_FIXTURE(Fixture, "what sync_then() has confirmed survives every crash") {
-  test.faults({}).strict().node("a", [](Node& node) -> Task<> {
+  test.faults({}).node("a", [](Node& node) -> Task<> {
     node.observe(Answer{static_cast<int>(node.recovered<Ask>().size())});
     for (int count = static_cast<int>(node.recovered<Ask>().size());;) {
       node.append(Ask{++count});

@@ -78,8 +78,9 @@ class ProgramsTest(unittest.TestCase):
         self.assertNotIn("catch2/", headers)
 
     def test_one_line_gives_all_commands(self):
-        for command in ("run", "fuzz --seeds 5", "explore", "draw -o a.svg", "show --at 1s", "validate"):
+        for command in ("run", "fuzz --seeds 5", "draw -o a.svg", "show --at 1s", "validate"):
             self.output_of(SAMPLE, *command.split())
+        self.assertIn("unchecked.choices", self.output_of(SAMPLE, "explore", status=4))  # the client's sleep is random
 
     def test_a_seed_runs_in_the_same_process(self):
         needs.no_sanitizer(ORRERY)

@@ -183,7 +183,7 @@ TEST_CASE_FIXTURE(Fixture, "an operation that never ends does not hide a violati
   CHECK(test.linearizable().run().violated == "linearizable");
 }
 
-TEST_CASE_FIXTURE(Fixture, "a strict test does not pass if its operations keep failing") {
+TEST_CASE_FIXTURE(Fixture, "a test does not pass if its operations keep failing") {
   const auto with_failures_from = [this](int first_failure) {
     Test own = test;
     own.node("client", [first_failure](Node& node) -> Task<> {
@@ -196,14 +196,14 @@ TEST_CASE_FIXTURE(Fixture, "a strict test does not pass if its operations keep f
           node.fail();
       }
     });
-    return own.linearizable("counter").strict().faults(Faults::none()).duration(60s).run();
+    return own.linearizable("counter").faults(Faults::none()).duration(60s).run();
   };
   CHECK(with_failures_from(1'000'000));
   CHECK(text_of(with_failures_from(400)) == Contains("were refused from 20"));
 }
 
 TEST_CASE_FIXTURE(Fixture, "a lambda that never runs is a doubt that names its type") {
-  Test vacuous = counter_test(true).strict().always(
+  Test vacuous = counter_test(true).always(
       "unique", [](Answer answer, std::set<int>& seen) { seen.insert(answer.value); },
       [](Seen each, std::set<int>& seen) { return !seen.contains(each.value); });
   for (const Report& report : {vacuous.run(), vacuous.fuzz({.seeds = 20}), vacuous.explore({.timers = 0})}) {
@@ -259,36 +259,32 @@ std::string doubts_in(const Report& report) {
   return names;
 }
 
-TEST_CASE_FIXTURE(Fixture, "a campaign without faults is undecided, which only a strict test minds") {
+TEST_CASE_FIXTURE(Fixture, "a campaign without faults is undecided, and does not pass") {
   Test checked = counter_test(true).always("unique", is_new).faults(Faults::none());
-  const Report lenient = checked.fuzz({.seeds = 3});
-  CHECK((lenient && lenient.verdict == Report::Verdict::undecided));
-  const Report strict = checked.strict().fuzz({.seeds = 3});
-  CHECK_FALSE(strict);
-  CHECK(strict.evidence == "0 faults fired, 0 checks after a fault");
-  CHECK(doubts_in(strict) == "evidence.faults");
-  CHECK(text_of(strict) == Contains(R"(with faults(); or call dismiss("evidence.faults") to)"));
+  const Report report = checked.fuzz({.seeds = 3});
+  CHECK((!report && report.verdict == Report::Verdict::undecided));
+  CHECK(report.evidence == "0 faults fired, 0 checks after a fault");
+  CHECK(doubts_in(report) == "evidence.faults");
+  CHECK(text_of(report) == Contains(R"(with faults(); or call dismiss("evidence.faults") to)"));
   CHECK(Test(checked).dismiss("evidence.faults").fuzz({.seeds = 3}).verdict == Report::Verdict::passed);
   CHECK(text_of(Test(checked).dismiss("faults").run()) == Contains("expected one of evidence.faults"));
   CHECK(checked.run());
   CHECK(checked.faults({}).fuzz({.seeds = 10}).verdict == Report::Verdict::passed);
 }
 
-TEST_CASE_FIXTURE(Fixture, "a strict test does not pass with a property that was not checked") {
+TEST_CASE_FIXTURE(Fixture, "a test does not pass with a property that was not checked") {
   const ExploreLimits limits{.crashes = 1, .depth = 8, .timers = 0};
   Test checked = counter_test(true).always("unique", is_new).faults(Faults::none());
-  CHECK(Test(checked).strict().explore(limits).verdict == Report::Verdict::passed);
+  CHECK(Test(checked).explore(limits).verdict == Report::Verdict::passed);
   Test idle = Test(checked).always("idle", [](Ask) { return false; });
-  CHECK(idle.run());
   CHECK_FALSE(idle.fuzz({.seeds = 2}));
-  CHECK_FALSE(idle.strict().run());
-  CHECK(checked.eventually("answered", 1s, [](Seen) { return true; }).explore(limits));
-  CHECK_FALSE(checked.strict().explore(limits));
+  CHECK_FALSE(idle.run());
+  CHECK_FALSE(checked.eventually("answered", 1s, [](Seen) { return true; }).explore(limits));
   CHECK(checked.dismiss("unchecked.liveness").explore(limits));
 }
 
-TEST_CASE_FIXTURE(Fixture, "a strict test finds a violation, and confirms its fix" * tier::slow()) {
-  const auto checked = [](bool syncs) { return counter_test(syncs).strict().always("unique", is_new); };
+TEST_CASE_FIXTURE(Fixture, "a test finds a violation, and confirms its fix" * tier::slow()) {
+  const auto checked = [](bool syncs) { return counter_test(syncs).always("unique", is_new); };
   for (const Report& found : {checked(false).explore({.crashes = 1, .timers = 1}), checked(false).fuzz()}) {
     CHECK(found.verdict == Report::Verdict::violated);
     CHECK(checked(false).recheck(found.file).verdict == Report::Verdict::violated);
@@ -296,7 +292,7 @@ TEST_CASE_FIXTURE(Fixture, "a strict test finds a violation, and confirms its fi
   }
 }
 
-TEST_CASE_FIXTURE(Fixture, "a history that is too hard to check leaves a strict test undecided") {
+TEST_CASE_FIXTURE(Fixture, "a history that is too hard to check leaves a test undecided") {
   test.linearizable("counter").node("client", [](Node& node) -> Task<> {
     node.invoke(Call::read, "x");
     node.complete(0);
@@ -305,8 +301,6 @@ TEST_CASE_FIXTURE(Fixture, "a history that is too hard to check leaves a strict 
     node.complete(0xaaaaaa);
     co_return;
   });
-  CHECK(text_of(test.run()) == Contains("the run fails"));
-  test.strict().dismiss("evidence.faults");
   for (const Report& report : {test.run(), test.fuzz({.seeds = 1}), test.explore()}) {
     CHECK_FALSE(report);
     CHECK_MESSAGE(doubts_in(report) == "unchecked.linearizable", report);

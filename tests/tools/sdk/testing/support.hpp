@@ -39,7 +39,7 @@ inline doctest::String text_of(const Report& report) { return report.text.c_str(
 struct Fixture {
   Fixture() {
     setenv("ORRERY_OUT", folder.str().c_str(), 1);
-    test.faults(Faults::none());
+    test.faults(Faults::none()).dismiss("evidence.faults");
   }
 
   /// The values of the Seen that seed 1 observes, in order, or the report if it fails.

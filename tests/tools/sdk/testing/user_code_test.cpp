@@ -30,7 +30,7 @@ bool is_zero(Seen seen) { return seen.value == 0; }
 /// A node that does this after a message, and only for one of its random choices.
 Test test_that(void (*misbehaves)()) {
   Test test("misbehaving");
-  test.faults(Faults::none()).node("server", echo).always("zero", is_zero);
+  test.faults(Faults::none()).dismiss("evidence.faults").node("server", echo).always("zero", is_zero);
   return test.node("client", [misbehaves](Node& node) -> Task<> {
     node.observe(Seen{});
     node.send(node.id("server"), Ask{});

@@ -22,7 +22,7 @@ TEST_CASE_FIXTURE(Fixture, "time passes while a message is in flight, and the co
       node.observe(Seen{node.now() > until ? 1 : 0});
     };
   };
-  test.strict().nodes("client", 2, ask_server).always("held", is_zero);
+  test.nodes("client", 2, ask_server).always("held", is_zero);
   const Report report = Test(test).node("server", lease(200ms)).explore();
   CHECK(report.violated == "held");
   CHECK(text_of(report) == Contains(", minimized)"));
@@ -47,7 +47,7 @@ TEST_CASE_FIXTURE(Fixture, "a late message changes the order of two timers") {
 
 TEST_CASE_FIXTURE(Fixture, "small random choices are enumerated, also at boot, and wide ones are sampled") {
   const auto choosing = [&](int count, int bad, bool sleeps) {
-    return Test(test).strict().always("fine", is_zero).node("a", [=](Node& node) -> Task<> {
+    return Test(test).always("fine", is_zero).node("a", [=](Node& node) -> Task<> {
       if (sleeps) co_await node.sleep(1ms);
       node.observe(Seen{node.random(count) == bad ? 1 : 0});
     });

@@ -71,7 +71,7 @@ test("line ends, encodings and file names make no difference", () => {
   mkdirSync(at("a b"));
   writeFileSync(at("a b/é.json"), `\ufeff${scenario.replaceAll("\n", "\r\n")}`, "utf16le");
   assertSame(["run", "a b/é.json"]);
-  assert.match(run("bash", ["-c", '"$0" run <(cat "a b/é.json") --trace /dev/stdout | cat', packaged]).stdout, /Crash: pass/);
+  assert.match(run("bash", ["-c", '"$0" run <(cat "a b/é.json") --trace /dev/stdout | cat', packaged]).stdout, /^passed\n +scenario +Crash/m);
 });
 
 test("Windows paths are converted in both directions, and JSON is not", async () => {
