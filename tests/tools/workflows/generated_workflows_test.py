@@ -153,7 +153,7 @@ class GitHubTest(unittest.TestCase):
     @slow
     def test_a_campaign_without_faults_fails_the_job(self):
         self.new_project(ORRERY, ["--version"])
-        self.change_scenario(faults=[], strict=False)
+        self.change_scenario(faults=[])
         self.assertIn("no fault fired", self.summary_of_job(4, ["junit", "tests"]))
 
     @slow

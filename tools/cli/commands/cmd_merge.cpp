@@ -25,7 +25,6 @@ struct MergeOptions {
   std::string summary;
   std::string junit;
   std::string csv;
-  bool strict = false;
   bool json = false;
 };
 
@@ -80,7 +79,7 @@ Action add_merge(Program& program) {
   command.option("--summary FILE", options->summary, "write a summary in Markdown");
   command.option("--junit FILE", options->junit, "write a JUnit XML report");
   command.option("--csv FILE", options->csv, std::string(csv_help));
-  command.flag("--strict", options->strict, "has no effect");
+  command.ignored_flag("--strict");
   command.flag("--json", options->json, "print the merged report as JSON, like fuzz --json");
   return [options](Console& console) { return merge_command(console, *options); };
 }
