@@ -135,6 +135,13 @@ void SettingsReview::review_expectation(const Binding& binding, const JsonValue&
             find_path(binding.root, path.key) != nullptr || is_settable_path(binding.system, path.key),
             fmt::format(R"(unknown path "{}", so this expectation never applies; expected a path such as system.nodes)",
                         quotable(path.key)));
+  if (is_inherited(binding, *condition)) return;
+  const bool applies = std::ranges::all_of(condition->members, [&](const JsonMember& path) {
+    const JsonValue* const found = find_path(binding.root, path.key);
+    return found != nullptr && canonical_text(*found) == canonical_text(path.value);
+  });
+  require("if " + canonical_text(*condition), *condition, applies,
+          R"(this expectation applies to no run: no variant or sweep of the file sets the values in its "if")");
 }
 
 void SettingsReview::add(const Binding& binding) {

@@ -64,7 +64,7 @@ class WithoutEffect(Commands):
 
     def test_a_base_file_and_an_unset_path_are_accepted(self):
         self.write({**RAFT, "system.drift_bound": 0.1}, "_base.json")
-        self.write({"extends": "_base.json",
+        self.write({"extends": "_base.json", "variants": {"a": {}, "b": {"system.pre_vote": True, "network.loss": 0.1}},
                     "expect": [{"if": {"system.pre_vote": True, "network.loss": 0.1}, "state": {"n1.term": 99}}]})
         self.call("validate", "s.json", "--strict")
 
