@@ -344,6 +344,9 @@ class Check {
     }
     for (const std::string& claim : system_.main_claims)
       if (!taken.contains(claim)) fail("the main property \"{}\" is unknown", claim);
+    for (const Situation& each : system_.situations)
+      if (!taken.contains(each.property) || (each.call == nullptr) == (each.fact == nullptr))
+        fail("the situation of \"{}\" needs a known property, and either a fact or calls", each.property);
     std::set<std::string, std::less<>> mutants;
     for (const MutantSpec& mutant : system_.mutants) {
       name("mutant", mutant.name, mutants, ".");

@@ -313,6 +313,29 @@ struct EvidenceAdvice {
   std::string_view no_faults = R"(add "faults")";
 };
 
+/// What has to happen in a run before a main safety property can fail. A campaign is undecided unless it happens in
+/// some seed, and so is a run whose scenario names the property.
+struct Situation {
+  std::string_view property;
+  /// If set, it is that the clients' operations conflict: two want one lock at once, or a read follows a write to its
+  /// key. See HistorySpec::call.
+  std::optional<HistoryCall> (*call)(const Message& command) = nullptr;
+  /// Otherwise it is that this fact is observed `times` times.
+  const Type* fact = nullptr;
+  std::uint64_t times = 1;
+  std::string_view missing{};  ///< what to report if it is not: "no replica was ever promoted"
+  std::string_view remedy{};
+  bool only_if_named = false;  ///< it takes one particular fault, which a sensible campaign may well lack
+};
+
+/// How to tell users that a main liveness property did not come true.
+struct OutageText {
+  std::string_view property;
+  std::string_view symptom;  ///< "no leader was elected"
+  /// What the faults that never end have taken away, such as "2 of 4 voters are left". May return an empty text.
+  std::string (*cause)(const WorldView& world) = nullptr;
+};
+
 struct Exploring;
 struct Showing;
 
@@ -371,6 +394,9 @@ struct System {
   std::vector<std::string> main_claims{};
   /// The three to five statistics that reports lead with. Empty: those of service_measures().
   std::vector<std::string> main_measures{};
+  /// For those main safety properties that can be evaluated without any chance to fail.
+  std::vector<Situation> situations{};
+  std::vector<OutageText> outage_texts{};
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

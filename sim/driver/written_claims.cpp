@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/visit.hpp"
+#include "sim/driver/needed_selectors.hpp"
 #include "sim/language/operation_result.hpp"
 #include "sim/measure/statistic_names.hpp"
 #include "sim/scripting/explain.hpp"
@@ -97,8 +98,10 @@ WrittenClaims::WrittenClaims(std::shared_ptr<const Plan> plan) : plan_(std::move
   for (const WrittenClaim& claim : plan_->written_claims)
     depends_.push_back({only_of_faces(claim.condition, *plan_), only_of_roles(claim.condition),
                         needs_fact_or_news(claim.condition, *plan_)});
-  for (std::size_t i = 0; i < states_.size(); ++i)
+  for (std::size_t i = 0; i < states_.size(); ++i) {
     states_[i].without_value = comparisons_that_need_values(plan_->written_claims[i], *plan_);
+    states_[i].never_selected = needed_selectors(plan_->written_claims[i], *plan_);
+  }
 }
 
 void WrittenClaims::judge(World& world, const RunState& run, const Director::Happening& happening, bool roles_differ) {
@@ -109,6 +112,10 @@ void WrittenClaims::judge(World& world, const RunState& run, const Director::Hap
   for (std::size_t i = 0; i < states_.size(); ++i) {
     const WrittenClaim& claim = plan_->written_claims[i];
     State& state = states_[i];
+    if (faces || !depends_[i].on_faces)
+      std::erase_if(state.never_selected, [&](const Nodes& each) {
+        return !evaluator.nodes(each, [](std::uint32_t) { return 0U; }).empty();
+      });
     if (claim.kind == WrittenClaim::Kind::settles) {
       judge_settling(world, run, happening, i, faces || !depends_[i].on_faces);
       continue;

@@ -22,6 +22,7 @@ class WrittenClaims {
     std::optional<Duration> too_early{};  ///< eventually: when its event last happened while faults had not ended
     /// always, never: the comparisons that have so far been false only for lack of a value. They are in the plan.
     std::vector<const ComparisonAtom*> without_value{};
+    std::vector<Nodes> never_selected{};  ///< those of needed_selectors() that have not selected a node yet
   };
 
   explicit WrittenClaims(std::shared_ptr<const Plan> plan);

@@ -6,6 +6,7 @@ sim_run_sources = files(
   'expected_statistics.cpp',
   'fault_obligations.cpp',
   'finish.cpp',
+  'liveness_obligations.cpp',
   'load_obligations.cpp',
   'obligation_collector.cpp',
   'obligations.cpp',
@@ -16,5 +17,6 @@ sim_run_sources = files(
   'service_measurements.cpp',
   'service_obligations.cpp',
   'settings_remarks.cpp',
+  'situations.cpp',
   'step_follower.cpp',
 )

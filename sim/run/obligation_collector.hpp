@@ -18,6 +18,7 @@ struct ObligationCollector {
   RunResult& result;
   ObligationWriter list{result.remarks.obligations, plan.system_setup.stances};
   std::string stalled{};  ///< the ID of the first liveness property that did not come true
+  std::string outage{};   ///< the same, if faults that never end explain that
 
   // These return an ID that may serve as a cause, or nothing.
   [[nodiscard]] std::string first_open(std::initializer_list<std::string_view> ids) const;
@@ -25,6 +26,9 @@ struct ObligationCollector {
   [[nodiscard]] std::string_view lack_of_load() const;
 };
 
+[[nodiscard]] inline std::string id_of(const ClaimReport& claim) {
+  return obligation_id(topics::property, claim.info.name);
+}
 [[nodiscard]] bool breaks_something(const Action& action);
 
 }  // namespace orrery::sim

@@ -7,6 +7,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/run/expectation_obligations.hpp"
 #include "sim/run/fault_obligations.hpp"
+#include "sim/run/liveness_obligations.hpp"
 #include "sim/run/load_obligations.hpp"
 #include "sim/run/property_obligations.hpp"
 #include "sim/run/service_obligations.hpp"
@@ -51,6 +52,7 @@ void list_obligations(ObligationCollector run) {
   list_load_obligations(run);
   list_fault_obligations(run);
   list_expectation_obligations(run);
+  blame_outage(run);
   name_unsuitable_settings(run);
 }
 

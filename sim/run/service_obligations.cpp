@@ -62,7 +62,8 @@ class ServiceObligations {
     property.holds = property.came_true = false;
     property.excused = true;
     if (service.requests == 0 || run_.world.quiet_since() > run_.world.now()) return;
-    std::string reason = fmt::format("{} is undecided: {}", service.property, service.recovery.figures);
+    std::string reason = fmt::format("the run does not show that clients are served again ({}): {}", service.property,
+                                     service.recovery.figures);
     const bool is_scripted =
         plan_.streams.empty() && !plan_.scripts.empty() && !contains(plan_.named_claims, service.property);
     // The doubt about the damage stands for the property, also where the scenario has dismissed it.

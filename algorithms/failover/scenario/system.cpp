@@ -94,6 +94,11 @@ Parts bind(const SystemSetup& setup) {
   for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
   for (const ClaimInfo& info : rule_infos()) bundle.claims.emplace_back(info.name);
   system.main_claims = {"failover.one_primary_per_epoch", "failover.primary_again"};
+  system.situations = {{.property = "failover.one_primary_per_epoch",
+                        .fact = &type_of<Elected>(),
+                        .missing = "no failover ever began",
+                        .remedy = R"(crash or isolate the primary for longer than "dead_after")"}};
+  system.outage_texts = {{"failover.primary_again", "no primary took over"}};
   system.main_measures = service_measures({"failover.detection", "failover.failovers"});
   system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();

@@ -15,6 +15,7 @@
 #include "algorithms/locking/protocol/storage.hpp"
 #include "algorithms/locking/reference/lease/reference_judge.hpp"
 #include "algorithms/locking/scenario/client_measures.hpp"
+#include "algorithms/locking/scenario/history.hpp"
 #include "algorithms/locking/scenario/labels.hpp"
 #include "algorithms/locking/scenario/node_configs.hpp"
 #include "algorithms/locking/system.hpp"
@@ -191,6 +192,8 @@ System make_common() {
   system.workloads.push_back(nested_workload());
   system.measures = measures();
   system.result_text = result_text;
+  system.situations = {{"lock.belief_exclusion", fenced_history().call}};
+  system.outage_texts = {{"lock.progress", "no client acquired a lock"}};
   return system;
 }
 

@@ -345,6 +345,8 @@ constexpr std::uint32_t apart_from_raft = 100;
     bundle.claims.emplace_back(lock_claim_infos()[static_cast<std::size_t>(claim)].name);
   for (const ClaimInfo& info : session_claim_infos()) bundle.claims.emplace_back(info.name);
   system.main_claims = {"lock.belief_exclusion", "lock.progress"};
+  system.situations = {{"lock.belief_exclusion", fenced_history().call}};
+  system.outage_texts = {{"lock.progress", "no client acquired a lock", raft::voters_left}};
   system.main_measures = main_lock_measures();
   system.bundles = {std::move(bundle)};
   add_rules(system, service_rules(service));

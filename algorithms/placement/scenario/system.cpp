@@ -149,6 +149,11 @@ FactMeaning meaning_of_move(const Message& m) {
   BundleSpec bundle{"hashing", {}};
   for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
   system.main_claims = {"hashing.owners_are_members"};
+  system.situations = {{.property = "hashing.owners_are_members",
+                        .fact = &type_of<KeysMoved>(),
+                        .missing = "the members never changed",
+                        .remedy = "let a node join or leave",
+                        .only_if_named = true}};
   system.main_measures = {"hashing.load_max_over_fair", "hashing.moved_share", "hashing.moved_elsewhere"};
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();

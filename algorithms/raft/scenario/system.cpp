@@ -8,6 +8,8 @@
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "algorithms/kv/client.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
@@ -154,6 +156,14 @@ Parts bind(const SystemSetup& setup) {
         &type_of<TransferLeadership>(), &type_of<ForceNewCluster>()})
     system.records.push_back(type);
   system.main_claims = {"raft.election_safety", "raft.leader_elected", "raft.progress"};
+  system.situations = {{.property = "raft.election_safety",
+                        .fact = &type_of<BecameCandidate>(),
+                        .times = 2,
+                        .missing = "no second server ever ran for leader",
+                        .remedy = "crash or isolate the leader",
+                        .only_if_named = true}};
+  system.outage_texts = {{"raft.leader_elected", "no leader was elected", voters_left},
+                         {"raft.progress", "nothing was committed", voters_left}};
   system.main_measures = service_measures({"raft.leaderless", "raft.leader_changes"});
   system.bundles = {bundle_of("raft", claims_and_rules()), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();
@@ -174,6 +184,23 @@ Parts bind(const SystemSetup& setup) {
 }
 
 }  // namespace
+
+/// The running server with the longest log says who votes. A server's rank is its node number.
+std::string voters_left(const WorldView& world) {
+  const Server* latest = nullptr;
+  ServerSet left;
+  for (NodeId node{0}; node.value < world.node_count(); ++node.value) {
+    const Server* const server = world.up(node) ? world.process(node).as<Server>() : nullptr;
+    if (server == nullptr) continue;
+    if (!world.parted(node, node)) left.add(node.value);
+    if (latest == nullptr || server->state.log.last_index() > latest->state.log.last_index()) latest = server;
+  }
+  if (latest == nullptr) return "no server is left";
+  for (const ServerSet voters : {latest->state.membership->voters.incoming, latest->state.membership->voters.outgoing})
+    if (const auto count = (voters & left).count(); !is_majority(voters, left))
+      return fmt::format("{} of {} voters {} left", count, voters.count(), count == 1 ? "is" : "are");
+  return {};
+}
 
 const System& system() {
   static const System the_system = make_system();

@@ -181,6 +181,13 @@ std::vector<AddedNodes> added_nodes() {
   for (const auto infos : {claim_infos(), rule_infos(), command_claim_infos()})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
   system.main_claims = {"store.one_ring_per_epoch", "store.readable_again"};
+  system.situations = {{.property = "store.one_ring_per_epoch",
+                        .fact = &type_of<RingChanged>(),
+                        .times = 2,
+                        .missing = "the ring never changed",
+                        .remedy = "let a node join or leave",
+                        .only_if_named = true}};
+  system.outage_texts = {{"store.readable_again", "some keys could not be read"}};
   system.main_measures = service_measures({"store.handoff_time"});
   system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
   system.mutants = mutant_specs();

@@ -157,6 +157,8 @@ bool is_rejected_or_aborted(const Message& message) {
   system.records.insert(system.records.end(), {&type_of<Transaction>(), &type_of<Transacted>(), &type_of<ReadList>(),
                                                &type_of<Listed>(), &type_of<Commit>(), &type_of<Decided>()});
   system.main_claims = {"raft.election_safety", "raft.leader_elected", "raft.progress"};
+  system.situations = raft.situations;
+  system.outage_texts = raft.outage_texts;
   system.main_measures = raft.main_measures;
   system.bundles = {{"transactions", {}}, bundle_of("raft", raft::claim_infos())};
   for (const ClaimInfo& info : claim_infos()) system.bundles.front().claims.emplace_back(info.name);

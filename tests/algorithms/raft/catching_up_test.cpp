@@ -48,7 +48,7 @@ TEST_CASE("a follower must catch up and stay caught up, however large its backlo
                                          options, faults, load_until);
     const sim::RunResult result = sim::run(scenario::load("behind.json", text, std::span(&system, 1)).front(), 1);
     for (const Doubt& doubt : result.remarks.doubts)  // a load that ends cannot show that clients are served again
-      CHECK((load_until != "25s" && doubt.reason.starts_with("raft.progress is undecided")));
+      CHECK((load_until != "25s" && doubt.reason.contains("served again (raft.progress)")));
     return result.violation ? result.violation->claim : "";
   };
   const std::string restart = R"({"at": "2s", "crash": "1 of follower", "for": "2s"})";

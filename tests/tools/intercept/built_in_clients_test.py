@@ -96,14 +96,15 @@ class BuiltInClients(ScenarioRuns):
         ]:
             with self.subTest(operations):
                 workload = script(*((op, "n1", outcome) for op, outcome in operations.items()))
-                self.passes(server, workload=workload, check=["linearizable"])
+                self.passes(server, workload=workload, check=["linearizable", "!unchecked.property"])
 
     def test_a_lock_is_tried_again_on_a_new_connection(self) -> None:
         self.passes(http_server((409, ""), (200, "7"), version="1.0"), workload=script(("acquire l", "n1", "ok")))
 
     def test_a_lock_is_still_held_after_a_failed_release(self) -> None:
         workload = script(("acquire l", "n1", "ok"), ("release l", "n1", "fail"), ("release l", "n1", "ok"))
-        self.passes(http_server((200, ""), (429, "")), workload=workload, check=["linearizable"])
+        self.passes(http_server((200, ""), (429, "")), workload=workload,
+                    check=["linearizable", "!unchecked.property"])
 
     def test_a_fencing_token_may_end_with_a_newline(self) -> None:
         workload = script(*((f"{op} l", "n1", "ok") for op in ("acquire", "release", "acquire")))

@@ -135,7 +135,7 @@ class BuiltInSystems(Commands):
         self.assertEqual(self.open_ids(0, "run", "pause-dead.json", "--set=strict=false"), {"fault:gc"})
 
     def test_a_fault_without_effect_is_no_evidence(self):
-        scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms"}],
+        scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms", "rate": "200/s", "keys": 1}],
                     "faults": [*RAFT["faults"], {"id": "idle", "drop": "InstallSnapshot"}], "check": ["linearizable"]}
         self.assertEqual(self.open_ids(4, "run", self.write(scenario)),
                          {"evidence.load", "evidence.checks", "fault:idle"})
@@ -179,6 +179,75 @@ class BuiltInSystems(Commands):
         done = self.orrery("merge", "1/report.json", "2/report.json")
         self.assertEqual(done.returncode, 2)
         self.assertIn("content", done.stderr)
+
+
+class Situations(Commands):
+    """A property that had no chance to fail was not checked."""
+
+    LOCK = {"name": "lock", "duration": "40s", "recovery": "30s", "system": {"kind": "lease-lock", "lease": "2s"},
+            "faults": [{"at": "1s", "pause": "n1", "for": "300ms"}]}
+
+    def reasons(self, *words):
+        return {each["id"]: each["reason"] for each in self.result(4, *words)["doubts"] if not each["cause"]}
+
+    def lock(self, *changes, **more):
+        load = {"kind": "locks", "clients": 1, "job": "100ms", "think": "50ms", "keys": 1}
+        return self.write({**self.LOCK, "workload": [{**load, **each} for each in changes], **more})
+
+    def test_a_lock_that_no_two_clients_want_at_once(self):
+        for load in ([{}], [{"clients": 2, "keys": 1000000}]):
+            with self.subTest(load=load):
+                reasons = self.reasons("fuzz", self.lock(*load), "--seeds=2")
+                self.assertIn("no two clients ever wanted the same lock", reasons["property:lock.belief_exclusion"])
+        self.result(0, "fuzz", self.lock({"clients": 2}), "--seeds=2")
+        self.result(0, "fuzz", self.lock({}, check=["lock", "!unchecked.property"]), "--seeds=2")
+
+    def test_a_run_needs_the_situation_only_if_it_names_the_property(self):
+        self.result(0, "run", self.lock({}))
+        self.assertEqual(self.open_ids(4, "run", self.lock({}, check=["lock.belief_exclusion"])),
+                         {"property:lock.belief_exclusion"})
+
+    def test_a_history_in_which_no_read_follows_a_write(self):
+        for change in ({"mix": {"put": 1}}, {"mix": {"get": 1}}, {"mix": {"put": 1, "get": 1}, "keys": 1000000}):
+            name = self.write({**RAFT, "workload": [{**RAFT["workload"][0], **change}], "check": ["linearizable"]})
+            for words in (("run",), ("fuzz", "--seeds=2")):
+                with self.subTest(change=change, words=words):
+                    self.assertIn("no read followed", self.reasons(*words, name)["property:linearizable"])
+
+    def test_a_campaign_that_only_writes_and_does_not_name_linearizable(self):
+        self.result(0, "fuzz", self.write({**RAFT, "workload": [{**RAFT["workload"][0], "mix": {"put": 1}}]}),
+                    "--seeds=2")
+
+    def test_election_safety_needs_a_second_candidate(self):
+        scenario = {**RAFT, "per_node": {"n1": {"election_timeout": "100ms..110ms"}}, "check": ["raft.election_safety"]}
+        self.assertEqual(self.open_ids(4, "run", self.write({**scenario, "faults": []})),
+                         {"property:raft.election_safety"})
+        self.result(0, "run", self.write({**scenario, "faults": [{"at": "1s", "crash": "leader", "for": "600ms"}]}))
+
+    def test_a_selector_that_selects_no_node(self):
+        for condition in ("n1 & n2 is leader", "n1 is servers & !servers", "count(leader & !leader) > 0",
+                          "count(clients & leader) > 1", "fact BecameLeader by n1 & n2"):
+            with self.subTest(condition):
+                name = self.write({**RAFT, "check": ["raft", {"id": "own", "never": condition}]})
+                self.assertIn("never selected a node", self.reasons("run", name)["property:own"])
+        own = {"id": "own", "always": "count(holder(L7)) <= 1"}
+        self.assertEqual(self.open_ids(4, "run", self.lock({}, check=[own])), {"property:own"})
+
+    def test_a_property_may_say_that_no_node_matches(self):
+        conditions = ("c1 is leader", "count(clients & leader) > 0", "count(servers[term>500]) > 1", "leader.term > 99")
+        own = [{"id": f"own{i}", "never": each} for i, each in enumerate(conditions)]
+        self.result(0, "run", self.write({**RAFT, "check": ["raft", *own]}))
+
+    def test_an_if_that_applies_to_no_run(self):
+        scenario = {**RAFT, "expect": [{"if": {"system.nodes": 5}, "state": {"count(servers)": 5}}]}
+        self.assertIn("applies to no run", " ".join(self.reasons("run", self.write(scenario)).values()))
+        self.result(0, "run", self.write({**scenario, "variants": {"a": {}, "b": {"system.nodes": 5}}}) + "#a")
+
+    def test_a_dead_cluster_is_reported_by_its_cause(self):
+        scenario = {"name": "dead", "duration": "20s", "system": {"kind": "raft", "nodes": 4},
+                    "workload": RAFT["workload"], "faults": [{"at": "1s", "crash": ["n1", "n2"], "permanent": True}]}
+        self.assertIn("undecided: no leader was elected after the faults: 2 of 4 voters are left",
+                      self.orrery("run", self.write(scenario)).stdout.splitlines()[0])
 
 
 class UnmodifiedBinaries(Commands):
