@@ -7,6 +7,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/run/expectation_obligations.hpp"
 #include "sim/run/fault_obligations.hpp"
+#include "sim/run/liveness_obligations.hpp"
 #include "sim/run/load_obligations.hpp"
 #include "sim/run/property_obligations.hpp"
 #include "sim/run/service_obligations.hpp"
@@ -53,6 +54,7 @@ void list_obligations(ObligationCollector run) {
   list_expectation_obligations(run);
   for (const auto& [path, reason] : run.plan.settings_without_effect)
     run.list.count(obligation_id(topics::setting, path), 0, doubts::setting, reason);
+  blame_outage(run);
   name_unsuitable_settings(run);
 }
 
