@@ -147,7 +147,7 @@ class DhtJudge final : public Judge {
       return cited(step.world, "a get of {} returned {}, which no client put under that key", CitedKey{get->key},
                    found->value);
     });
-    if (put == values.end() || config_->options.permanent) return;
+    if (put == values.end() || (config_->options.permanent && !verdicts.is_named(DhtClaim::expires))) return;
     // The library counts in whole seconds.
     const Duration over = asking.since - put->put - config_->options.expiration - std::chrono::seconds(2);
     verdicts.check(DhtClaim::expires, over <= Duration(0), step.node, [&] {

@@ -141,6 +141,7 @@ class Verdicts {
     bool broken = false;   ///< always, step: was false once
     bool excused = false;  ///< eventually: nothing is promised now
     bool has_held = false;  ///< eventually: was true once
+    bool is_named = false;  ///< see is_named()
     bool operator==(const Mark&) const = default;
   };
   struct Broken {
@@ -155,6 +156,13 @@ class Verdicts {
   };
 
   explicit Verdicts(std::vector<Mark> marks) : marks_(std::move(marks)) {}
+
+  /// Whether the scenario names this invariant by itself. A checker that skips an invariant because the options do not
+  /// promise it must evaluate it then.
+  template <class Claim>
+  [[nodiscard]] bool is_named(Claim claim) const {
+    return marks_[static_cast<std::size_t>(claim)].is_named;
+  }
 
   /// Judges an always or step claim once. `evidence` is called only when it is broken, and returns what was seen:
   /// a string or a CitedEvidence.

@@ -291,7 +291,7 @@ struct Parts {
   std::function<LoadCounts()> load{};
   /// Asked when the time limit of a liveness property has expired. False: that is no violation, and the limit restarts.
   std::function<bool(std::string_view property, const std::string& evidence)> confirm_timeout{};
-  /// The properties and groups that this configuration promises, which are checked unless the scenario lists others.
+  /// The properties and groups that this configuration promises, which are checked unless the scenario excludes them.
   /// Empty: the group that has the system's name, or else every property.
   std::vector<std::string> promised{};
   /// The nodes that never restart after a crash.
@@ -302,6 +302,9 @@ struct Parts {
   std::optional<FaultRules> fault_rules{};
   /// Set if its clients must be served again after the faults (service.hpp).
   std::function<Service(const WorldView& world, Duration now)> service{};
+  /// The condition (needs.hpp) under which `linearizable` is checked by default although `promised` lacks it. Such a
+  /// check spends little time on a hard history, and only warns if it gives up.
+  std::string linearizable_if = "never";
 };
 
 /// What a user can do about a run that lacks evidence.

@@ -13,7 +13,6 @@ namespace {
 
 constexpr std::size_t states_shown = 4;
 constexpr std::uint64_t limit_per_operation = 2;
-constexpr std::uint64_t limit_most = 1'000'000;  // 56 bytes each
 constexpr std::size_t witnessed_events_max = 100'000;  // a witness keeps them all, and the search does not
 
 }  // namespace
@@ -112,7 +111,7 @@ void Monitor::advance(Object& object) {
       ++judged_;
       free_.push_back(event.entry);
     } else {
-      object.frontier.set_limit(std::max(limit_, std::min(limit_most, judged_ * limit_per_operation)));
+      object.frontier.set_limit(std::max(limit_, std::min(limit_max_, judged_ * limit_per_operation)));
       object.frontier.finish(entry.slot, values_);
       ++judged_;
       if (object.frontier.standing() == Verdict::no) return tell_broken(object, own, entry.slot);

@@ -18,8 +18,10 @@ namespace orrery::history {
 class Monitor {
  public:
   /// `limit`: of configurations for one return, before it gives up on an object. It grows with what was judged: in a
-  /// long run a return that takes a second is no loss, in a short one it would be most of its time.
-  explicit Monitor(const Model& model, std::uint64_t limit = 20'000) : model_(&model), limit_(limit) {}
+  /// long run a return that takes a second is no loss, in a short one it would be most of its time. It stops growing
+  /// at `limit_max`; a configuration takes 56 bytes.
+  explicit Monitor(const Model& model, std::uint64_t limit = 20'000, std::uint64_t limit_max = 1'000'000)
+      : model_(&model), limit_(limit), limit_max_(limit_max) {}
 
   /// Puts off the search for as long as the order of commit() calls explains the history. That can only turn an
   /// undecided verdict into `yes`. REQUIRES: nothing has been invoked yet.
@@ -83,6 +85,7 @@ class Monitor {
 
   const Model* model_;
   std::uint64_t limit_;
+  std::uint64_t limit_max_;
   std::optional<Witness> witness_;
   Values values_;
   Values spare_;  // empty but while values move: memory that was paid for

@@ -106,6 +106,8 @@ struct Plan : WorldSetup {
   std::vector<std::string> named_claims{};   ///< the properties that "check" names by themselves
   std::vector<DefaultDeadline> deadlines{};  ///< for reports; the run uses `claims`
   std::vector<Obligation> left_out{};  ///< what "generate" or a workload's "chance" has left out or added, and why
+  /// The entries that "check" needs in order to check the same once the expected violation is taken out of the file.
+  std::vector<std::string> implied_checks{};
   std::vector<std::string> unsuitable_settings{};  ///< a sentence for each option outside its sensible range
 
   [[nodiscard]] bool is_fuzzed() const { return batch == Batch::campaign; }

@@ -45,7 +45,12 @@ class PropertyObligations {
   [[nodiscard]] bool is_scripted() const { return plan_.streams.empty(); }
 
   void list_unfinished_checks() {
-    if (world_.monitor() != nullptr && world_.monitor()->verdict() == history::Verdict::unknown)
+    const bool checker_gave_up =
+        world_.monitor() != nullptr && world_.monitor()->verdict() == history::Verdict::unknown;
+    if (checker_gave_up && plan_.is_history_optional)
+      result_.remarks.warnings.emplace_back(
+          R"(the history was too hard for the default check; add "linearizable" to "check" to require a result)");
+    else if (checker_gave_up)
       list_.raise(doubts::linearizability,
                   "linearizability is undecided: too many operations on one key overlap or have an unknown outcome");
     list_late_recovery();

@@ -1,6 +1,8 @@
-// What a plan judges: the budget that says what may break, the stop condition, and the claims that are checked.
+// Binds "budget", "stop" and "check". The entries of "check" add to the system's default properties. Where they
+// disagree, a property's own name beats a group, and otherwise an exclusion wins.
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -9,12 +11,17 @@
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/doubts.hpp"
+#include "sim/plan/needs.hpp"
 #include "sim/scenario/binding.hpp"
+#include "sim/scenario/merge.hpp"
 
 namespace orrery::scenario {
 namespace {
 
 using Kind = JsonValue::Kind;
+
+/// The group of whatever is checked without a "check" list.
+constexpr std::string_view defaults_group = "defaults";
 
 class ClaimsBinder {
  public:
@@ -27,36 +34,46 @@ class ClaimsBinder {
   void run() {
     budget();
     if (const JsonValue* stop = given(binding_.root, "stop")) plan_.stop = read_condition(binding_, *stop);
-    const JsonValue* check = given(binding_.root, "check");
-    if (check != nullptr && read_.list(*check, "a list of properties and property groups")) {
-      const bool only_leaves_out = std::ranges::all_of(check->items, [this](const JsonValue& item) {
-        return item.is(Kind::string) && (item.text.starts_with('!') || doubt_called(item.text) != nullptr);
-      });
-      if (only_leaves_out && !check->items.empty()) select_standard();
+    const JsonValue* const check = given(binding_.root, "check");
+    if (check != nullptr && read_.list(*check, "a list of properties and property groups"))
       for (const JsonValue& item : check->items) element(item);
-    } else {
-      select_standard();
-    }
+    read_expectations();
+    if (expects_violation_) keep_to_the_list(check);
+    if (has_defaults()) select_defaults();
     select_jobs();
     take_default_stances();
-    if (const std::string all = binding_.system.name + ".assertions";
-        selected_.contains(all) && !left_out_.contains(all))
+    if (is_checked(binding_.system.name + ".assertions"))
       for (const Binding::KnownClaim& claim : binding_.claims)
-        if (is_assertion(claim.name)) selected_.insert(claim.name);
+        if (is_assertion(claim.name)) added_.in_groups.insert(claim.name);
     for (const Binding::KnownClaim& claim : binding_.claims) {
       if (claim.name == linearizable_claim.name) {
-        plan_.linearizable = selected_.count(claim.name) != 0 && left_out_.count(claim.name) == 0;
+        select_history();
         continue;
       }
       sim::ClaimSetup setup;
       setup.name = claim.name;
-      setup.ignored = selected_.count(claim.name) == 0 || left_out_.count(claim.name) != 0;
+      setup.ignored = !is_checked(claim.name);
+      setup.is_named =
+          (claim.kind == ClaimKind::always || claim.kind == ClaimKind::step) && added_.by_name.contains(claim.name);
       if (const auto bound = within_.find(claim.name); bound != within_.end()) setup.within = bound->second;
-      if (setup.ignored || setup.within) plan_.claims.push_back(std::move(setup));
+      if (setup.ignored || setup.is_named || setup.within) plan_.claims.push_back(std::move(setup));
     }
   }
 
  private:
+  struct Selection {
+    std::set<std::string> by_name;
+    std::set<std::string> in_groups;
+    bool has_defaults = false;
+  };
+
+  [[nodiscard]] bool has_defaults() const { return !excluded_.has_defaults; }
+  [[nodiscard]] bool is_checked(const std::string& property) const {
+    if (excluded_.by_name.contains(property)) return false;
+    return added_.by_name.contains(property) ||
+           (added_.in_groups.contains(property) && !excluded_.in_groups.contains(property));
+  }
+
   void budget() {
     const JsonValue* value = given(binding_.root, "budget");
     if (value == nullptr) return;
@@ -107,7 +124,7 @@ class ClaimsBinder {
     });
     for (const Binding::KnownClaim& claim : binding_.claims)
       if (has_jobs && (claim.name.starts_with(system.name + ".jobs_") || claim.name == system.name + ".recovers"))
-        selected_.insert(claim.name);
+        added_.in_groups.insert(claim.name);
   }
 
   [[nodiscard]] const DoubtSpec* doubt_called(std::string_view name) const {
@@ -125,41 +142,86 @@ class ClaimsBinder {
 
   /// Settles the suspicions that "check" does not name, and selects the properties of those that it promotes.
   void take_default_stances() {
-    std::set<std::string> expected;
-    add_expected(given(binding_.root, "expect"), expected);
+    Stances& stances = plan_.system_setup.stances;
     for (const DoubtSpec& doubt : doubts_) {
       const std::string property(doubt.property);
       if (property.empty()) continue;
-      if (!selected_.contains(property) || left_out_.contains(property))
-        plan_.system_setup.stances.try_emplace(std::string(doubt.name), Stance::dismissed);
-      else if (expected.contains(property))  // only a violation can meet the expectation
-        plan_.system_setup.stances.try_emplace(std::string(doubt.name), Stance::promoted);
+      if (!is_checked(property))
+        stances.try_emplace(std::string(doubt.name), Stance::dismissed);
+      else if (expected_.contains(property) &&  // only a violation can meet the expectation
+               stances.try_emplace(std::string(doubt.name), Stance::promoted).second)
+        plan_.implied_checks.emplace_back(doubt.name);
     }
     for (const auto& [item, doubt] : promoted_)
-      if (left_out_.contains(*selected_.emplace(doubt->property).first))
+      if (excluded_.by_name.contains(*added_.by_name.emplace(doubt->property).first))
         read_.fail(*item,
                    fmt::format(R"(this suspicion violates {0}, so "check" cannot have "!{0}")", doubt->property));
   }
 
-  /// Adds the properties that `expect`, which may be null, names.
-  static void add_expected(const JsonValue* expect, std::set<std::string>& into) {
+  /// A property that "expect" names is checked as if "check" named it. bind_expectation() reports the errors.
+  void read_expectations() {
+    const JsonValue* const expect = given(binding_.root, "expect");
     if (expect == nullptr) return;
-    if (expect->is(Kind::string)) into.insert(expect->text);
-    for (const JsonValue& item : expect->items) add_expected(&item, into);
-    for (const char* key : {"violates", "sometimes", "not_reached"}) add_expected(given(*expect, key), into);
+    for (const JsonValue& entry : one_or_all(*expect)) {
+      if (!entry.is(Kind::object) || !expectation_applies(binding_.root, entry)) continue;
+      expects_violation_ = expects_violation_ || given(entry, "violates") != nullptr;
+      for (const char* key : {"violates", "sometimes", "not_reached"})
+        if (const JsonValue* const names = given(entry, key))
+          for (const JsonValue& name : one_or_all(*names)) expected_.insert(name.text);
+    }
+    for (const Binding::KnownClaim& claim : binding_.claims) {
+      if (!expected_.contains(claim.name) || !added_.by_name.insert(claim.name).second) continue;
+      if (claim.kind != ClaimKind::sometimes) plan_.implied_checks.push_back(claim.name);
+    }
+  }
+
+  [[nodiscard]] static std::span<const JsonValue> one_or_all(const JsonValue& value) {
+    return value.is(Kind::array) ? std::span<const JsonValue>(value.items) : std::span(&value, 1);
+  }
+
+  /// A run ends at its first violation, so one more property could hide the expected one. Therefore a list replaces the
+  /// defaults unless it only has exclusions and doubts, and the history is checked only if something names it.
+  void keep_to_the_list(const JsonValue* check) {
+    if (!has_defaults()) return;
+    const auto adds_property = [this](const JsonValue& item) {
+      return !item.is(Kind::string) || (!item.text.starts_with('!') && doubt_called(item.text) == nullptr);
+    };
+    const bool is_complete =
+        check != nullptr && (check->items.empty() || std::ranges::any_of(check->items, adds_property));
+    if (is_complete && !added_.has_defaults) {
+      excluded_.has_defaults = true;
+      return plan_.implied_checks.push_back(fmt::format("!{}", defaults_group));
+    }
+    if (!added_.has_defaults) plan_.implied_checks.emplace_back(defaults_group);
+    const std::string history(linearizable_claim.name);
+    if (has_default_history() && !is_checked(history) && excluded_.by_name.insert(history).second)
+      plan_.implied_checks.push_back("!" + history);
   }
 
   /// See Parts::promised.
-  void select_standard() {
-    for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, selected_);
-    // A scenario may show that its configuration violates a property that it does not promise.
-    if (!binding_.parts.promised.empty()) return add_expected(given(binding_.root, "expect"), selected_);
-    for (const BundleSpec& bundle : binding_.system.bundles)
-      if (bundle.name == binding_.system.name) {
-        selected_.insert(bundle.claims.begin(), bundle.claims.end());
-        return;
-      }
-    for (const Binding::KnownClaim& claim : binding_.claims) selected_.insert(claim.name);
+  void select_defaults() {
+    Selection defaults;
+    const System& system = binding_.system;
+    if (!binding_.parts.promised.empty())
+      for (const std::string& name : binding_.parts.promised) add_named(binding_.root, name, defaults);
+    else if (std::ranges::count(system.bundles, system.name, &BundleSpec::name) > 0)
+      add_named(binding_.root, system.name, defaults);
+    else
+      for (const Binding::KnownClaim& claim : binding_.claims) defaults.by_name.insert(claim.name);
+    added_.in_groups.merge(defaults.by_name);
+    added_.in_groups.merge(defaults.in_groups);
+  }
+
+  [[nodiscard]] bool has_default_history() const {
+    return has_defaults() && !plan_.system_setup.clients.empty() &&
+           sim::has_what_it_needs(plan_, binding_.parts.linearizable_if);
+  }
+
+  void select_history() {
+    const std::string history(linearizable_claim.name);
+    plan_.is_history_optional = has_default_history() && added_.in_groups.insert(history).second &&
+                                !added_.by_name.contains(history) && is_checked(history);
+    plan_.linearizable = is_checked(history);
   }
 
   void element(const JsonValue& item) {
@@ -168,7 +230,12 @@ class ClaimsBinder {
       const std::string name = out ? item.text.substr(1) : item.text;
       if (const DoubtSpec* const doubt = doubt_called(name))
         return take_stance(item, *doubt, out ? Stance::dismissed : Stance::promoted);
-      add_named(item, name, out ? left_out_ : selected_);
+      Selection& selection = out ? excluded_ : added_;
+      if (name == defaults_group) {
+        selection.has_defaults = true;
+        return;
+      }
+      add_named(item, name, selection);
       if (!out) plan_.named_claims.push_back(name);
       binding_.asked_for.push_back(item.text);
     } else if (item.is(Kind::object)) {
@@ -182,12 +249,12 @@ class ClaimsBinder {
     }
   }
 
-  void add_named(const JsonValue& where, const std::string& name, std::set<std::string>& into) {
+  void add_named(const JsonValue& where, const std::string& name, Selection& into) {
     for (const BundleSpec& bundle : binding_.system.bundles)
-      if (bundle.name == name) return into.insert(bundle.claims.begin(), bundle.claims.end()), void();
+      if (bundle.name == name) return into.in_groups.insert(bundle.claims.begin(), bundle.claims.end());
     const std::string meant = in_the_family(name);
     for (const Binding::KnownClaim& claim : binding_.claims)
-      if (claim.name == name || claim.name == meant) return into.insert(claim.name), void();
+      if (claim.name == name || claim.name == meant) return into.by_name.insert(claim.name), void();
     read_.fail(where, fmt::format("unknown property or property group \"{}\"", name),
                sim::nearest(name, names_).value_or(""));
   }
@@ -211,9 +278,11 @@ class ClaimsBinder {
       if (member.key != "property" && member.key != "within" && member.key != "note" &&
           find_keyword(claim_keys(), member.key) != nullptr)
         read_.fail(member, fmt::format("\"{}\" is not allowed for a property that the system defines", member.key));
-    std::set<std::string> meant;
-    add_named(name, name.text, meant);
-    selected_.insert(meant.begin(), meant.end());
+    Selection selection;
+    add_named(name, name.text, selection);
+    added_.by_name.insert(selection.by_name.begin(), selection.by_name.end());
+    added_.in_groups.insert(selection.in_groups.begin(), selection.in_groups.end());
+    const std::set<std::string>& meant = selection.by_name.empty() ? selection.in_groups : selection.by_name;
     if (!sim::contains(binding_.system.generic_claims, name.text)) plan_.named_claims.push_back(name.text);
     const JsonValue* within = given(item, "within");
     if (meant.empty() || within == nullptr) return;
@@ -275,12 +344,22 @@ class ClaimsBinder {
   std::vector<DoubtSpec> doubts_ = sim::doubts_of(binding_.system);
   std::vector<std::pair<const JsonValue*, const DoubtSpec*>> promoted_;
   std::vector<std::string> names_;  // of properties, groups and doubts
-  std::set<std::string> selected_;
-  std::set<std::string> left_out_;
+  Selection added_;
+  Selection excluded_;
+  std::set<std::string> expected_;  // the names in the entries of "expect" that apply
+  bool expects_violation_ = false;
   std::map<std::string, Duration> within_;
 };
 
 }  // namespace
+
+bool expectation_applies(const JsonValue& root, const JsonValue& entry) {
+  const JsonValue* const condition = given(entry, "if");
+  return condition == nullptr || std::ranges::all_of(condition->members, [&](const JsonMember& member) {
+           const JsonValue* const found = find_path(root, member.key);
+           return found != nullptr && canonical_text(*found) == canonical_text(member.value);
+         });
+}
 
 void bind_claims(Binding& binding) { ClaimsBinder(binding).run(); }
 

@@ -81,7 +81,10 @@ class ExpectationBinder {
 
   void if_it_fits(const JsonValue& item) {
     const JsonValue* condition = item.is(Kind::object) ? given(item, "if") : nullptr;
-    if (condition == nullptr || (read_.object(*condition) && fits(*condition))) one(item);
+    if (condition == nullptr) return one(item);
+    if (!read_.object(*condition)) return;
+    check_paths(*condition);
+    if (expectation_applies(binding_.root, item)) one(item);
   }
 
   /// Several elements of a list may fit: what they say of one thing must be the same. Keeps what was said first.
@@ -96,17 +99,13 @@ class ExpectationBinder {
     return false;
   }
 
-  bool fits(const JsonValue& condition) {
-    bool all = true;
+  void check_paths(const JsonValue& condition) {
     for (const JsonMember& member : condition.members) {
       const std::string top = member.key.substr(0, member.key.find('.'));
       if (find_keyword(top_level_keys(), top) == nullptr)
         read_.fail(member, fmt::format("no path begins with \"{}\"", top),
                    sim::nearest(top, names_of_keywords(top_level_keys())).value_or(""));
-      const JsonValue* found = find_path(binding_.root, member.key);
-      all = all && found != nullptr && canonical_text(*found) == canonical_text(member.value);
     }
-    return all;
   }
 
   void one(const JsonValue& value) {

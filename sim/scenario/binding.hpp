@@ -98,6 +98,8 @@ void bind_questions(Binding& binding);
 /// budget, stop, check.
 void bind_claims(Binding& binding);
 void bind_expectation(Binding& binding);
+/// Whether this object of "expect" has no `if`, or one that matches the document.
+[[nodiscard]] bool expectation_applies(const JsonValue& root, const JsonValue& entry);
 /// SystemSetup::delays, and the deadlines that "check" does not set.
 void bind_deadlines(Binding& binding);
 /// The statistics that the curves of `draw` are of.

@@ -235,7 +235,7 @@ class ConfigurationDraw {
     });
   }
 
-  /// A property that the document's "check" names stays.
+  /// A property that the document's "check" or "expect" names stays.
   void leave_out(const ConfigurationSpace::Limitation& limitation) {
     const ObligationLevel level = is_chosen(limitation.when) ? ObligationLevel::wanted : ObligationLevel::waived;
     std::string first;
@@ -249,7 +249,8 @@ class ConfigurationDraw {
       supply(root_, "check", "[]");
       std::vector<JsonValue>& check = root_.members.value_of("check")->items;
       const std::string exclusion = fmt::format("!{}", property);
-      if (sim::contains(plan_.named_claims, property) || std::ranges::count(check, exclusion, &JsonValue::text) > 0)
+      if (sim::contains(plan_.named_claims, property) || sim::contains(plan_.expect.violates, property) ||
+          std::ranges::count(check, exclusion, &JsonValue::text) > 0)
         continue;
       check.push_back(read_json("generated", json_string(exclusion)));
       report(sim::obligation_id(sim::topics::property, property), property,

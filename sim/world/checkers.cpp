@@ -22,6 +22,7 @@ Checkers::Checkers(const WorldSetup& setup) : setup_(&setup) {
       for (const ClaimSetup& configured : setup.claims) {
         if (configured.name != properties[i].name) continue;
         marks[i].ignored = configured.ignored;
+        marks[i].is_named = configured.is_named;
         within = configured.within.value_or(within);
       }
       if (properties[i].kind == ClaimKind::eventually && !marks[i].ignored)

@@ -12,7 +12,12 @@ HistoryChecker::HistoryChecker(const WorldSetup& setup, Checkers& checkers) : se
   if (!setup.linearizable) return;
   const history::Model* const model = history::model_named(setup.system->history.model);
   ENSURE(model != nullptr);
-  monitor_.write().emplace(*model);
+  // An optional check must not dominate the time of a run. Beside a run of programs, even a long search is cheap.
+  constexpr std::uint64_t optional_limit = 1'000;
+  if (setup.is_history_optional && !setup.system->runs_programs)
+    monitor_.write().emplace(*model, optional_limit, optional_limit);
+  else
+    monitor_.write().emplace(*model);
   // A commit names only a client, which does not identify one of several overlapping operations.
   if (std::ranges::any_of(setup.streams, &StreamSetup::overlaps)) return;
   monitor_.write()->try_commit_order();

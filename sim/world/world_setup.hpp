@@ -42,6 +42,7 @@ struct ClaimSetup {
   std::string name;
   bool ignored = false;
   std::optional<Duration> within;
+  bool is_named = false;  ///< see Verdicts::is_named()
 };
 
 /// Forks share it.
@@ -57,6 +58,7 @@ struct WorldSetup {
   std::shared_ptr<const ChoiceSource> choices;
   bool keep_history = true;   ///< remember each operation
   bool linearizable = false;  ///< check the history of the clients' operations; REQUIRES: the system has a model of it
+  bool is_history_optional = false;  ///< only Parts::linearizable_if asks for that, so the checker may give up
   bool follows_real_nodes = false;  ///< its servers replay what nodes outside the simulator did
 
   /// A fresh process for the node, as at each boot.

@@ -63,7 +63,7 @@ inline void expect_report(const Setup& setup, const std::string& field, const st
   };
   const System* const system = &hooked;
   const std::string text = R"({"name": "corruption", "duration": "10s", "network": {"latency": "1ms"},
-      "disk": {"sync": "1ms"}, "check": ["reference"], "system": {"kind": ")" +
+      "disk": {"sync": "1ms"}, "check": ["!defaults", "reference"], "system": {"kind": ")" +
                            setup.kind + "\", " + setup.options + "}, " + setup.rest + "}";
   const sim::RunResult result = sim::run(scenario::load("corruption.json", text, std::span(&system, 1)).front(), 1);
   const std::string report = result.violation ? result.violation->claim + ": " + result.violation->evidence : "";

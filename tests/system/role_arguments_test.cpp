@@ -49,7 +49,7 @@ std::string answer(const std::string& at, const std::string& expression, const s
 
 bool reached(const std::string& condition) {
   const sim::RunResult result =
-      run(fmt::format(R"("check": [{{"id": "it", "sometimes": "{}"}}], "expect": "any")", condition));
+      run(fmt::format(R"("check": ["!defaults", {{"id": "it", "sometimes": "{}"}}], "expect": "any")", condition));
   return result.claims.back().holds;
 }
 
@@ -73,12 +73,12 @@ TEST_CASE("a role of a node is asked about that node, by its own name or by that
   CHECK_FALSE(reached("count(asked(n1)) >= 1"));
   const sim::RunResult bound = run(
       R"~("faults": [{"id": "nap", "at": "60ms", "pause": "owner(1)", "as": "first", "for": "1ms"}],
-         "check": [{"id": "it", "sometimes": "fault nap ended and count(asked(first)) == 1"}], "expect": "any")~");
+         "check": ["!defaults", {"id": "it", "sometimes": "fault nap ended and count(asked(first)) == 1"}], "expect": "any")~");
   CHECK(bound.claims.back().holds);
   // Before the action has bound it, nobody was asked by it.
   const sim::RunResult early = run(
       R"~("faults": [{"id": "nap", "at": "199ms", "pause": "owner(1)", "as": "first", "for": "1ms"}],
-         "check": [{"id": "it", "sometimes": "count(asked(first)) == 1"}], "expect": "any")~");
+         "check": ["!defaults", {"id": "it", "sometimes": "count(asked(first)) == 1"}], "expect": "any")~");
   CHECK_FALSE(early.claims.back().holds);
 }
 
@@ -94,7 +94,7 @@ TEST_CASE("who is down is in no role") {
   CHECK_FALSE(reached("count(owner(1)) == 2"));
   const sim::RunResult result = run(
       R"~("faults": [{"id": "gone", "at": "60ms", "crash": "owner(1)"}],
-         "check": [{"id": "it", "sometimes": "fault gone started and owner(1) is c1"}], "expect": "any")~");
+         "check": ["!defaults", {"id": "it", "sometimes": "fault gone started and owner(1) is c1"}], "expect": "any")~");
   CHECK_FALSE(result.claims.back().holds);
 }
 

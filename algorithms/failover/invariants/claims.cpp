@@ -366,7 +366,7 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
   const auto gift = shard.gave_way.find(fact.epoch);
   const bool planned = gift != shard.gave_way.end();
   const bool another = shard.holder != no_node && shard.holder != step.node;
-  if (config_->options.fencing != Fencing::none) {
+  if (config_->options.fencing != Fencing::none || verdicts.is_named(Claim::fenced_before_promotion)) {
     const bool fenced = !another || ghost.nodes[shard.holder.value].fenced > shard.top ||
                         ghost.nodes[shard.holder.value].gave_way > shard.top;
     check(verdicts, step, Claim::fenced_before_promotion, fenced, [&] {
@@ -378,7 +378,7 @@ void FailoverJudge::judge_take_over(const Step& step, Ghost& ghost, const TookOv
   const auto has_entry = [&](Index index, std::uint64_t hash) {
     return own.log.has(index, hash) && own.log.is_durable(index);
   };
-  if (config_->options.replication == Replication::sync) {
+  if (config_->options.replication == Replication::sync || verdicts.is_named(Claim::no_acknowledged_write_lost)) {
     const auto known = shard.accepted.find(shard.acknowledged);
     check(verdicts, step, Claim::no_acknowledged_write_lost,
           known == shard.accepted.end() || has_entry(known->first.second, known->second), [&] {

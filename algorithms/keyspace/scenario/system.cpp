@@ -62,6 +62,7 @@ Parts bind(SystemSetup setup) {
     return judges;
   };
   parts.promised = {"raft", "keyspace"};
+  parts.linearizable_if += " !workload=redis";  // those commands change keys, but are not in the history
   return parts;
 }
 

@@ -2,7 +2,6 @@
 // nothing. A judge speaks of claims by name, and here is where each stands in its list.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -17,21 +16,25 @@ namespace orrery::locking {
 template <class Claim>
 class ClaimChoice {
  public:
-  /// Lists `chosen`, and judges those of them that are not in `unjudged`: what a kind claims in some settings only.
+  /// Lists `chosen`. Those in `unjudged` are not promised with these settings, and are checked only if the scenario
+  /// names them. REQUIRES: `all` has at most 64 elements.
   ClaimChoice(std::span<const ClaimInfo> all, std::span<const Claim> chosen, std::span<const Claim> unjudged = {})
       : places_(all.size(), not_chosen) {
     for (const Claim claim : chosen) {
-      if (std::find(unjudged.begin(), unjudged.end(), claim) == unjudged.end())
-        places_[static_cast<std::size_t>(claim)] = static_cast<std::int32_t>(infos_.size());
+      places_[static_cast<std::size_t>(claim)] = static_cast<std::int32_t>(infos_.size());
       infos_.push_back(all[static_cast<std::size_t>(claim)]);
     }
+    for (const Claim claim : unjudged) unjudged_ |= bit(claim);
   }
 
   [[nodiscard]] std::span<const ClaimInfo> infos() const { return infos_; }
-  [[nodiscard]] bool has(Claim claim) const { return place(claim) != not_chosen; }
+  [[nodiscard]] bool has(Claim claim) const { return place(claim) != not_chosen && (unjudged_ & bit(claim)) == 0; }
+  [[nodiscard]] bool is_named(const Verdicts& verdicts, Claim claim) const {
+    return place(claim) != not_chosen && verdicts.is_named(place(claim));
+  }
   template <class Evidence>
   void check(Verdicts& verdicts, Claim claim, bool holds, NodeId node, Evidence&& evidence) const {
-    if (has(claim))
+    if (has(claim) || is_named(verdicts, claim))
       verdicts.check(static_cast<std::size_t>(place(claim)), holds, node, std::forward<Evidence>(evidence));
   }
   /// Whether this is the claim at that place of infos().
@@ -48,10 +51,12 @@ class ClaimChoice {
 
  private:
   static constexpr std::int32_t not_chosen = -1;
+  [[nodiscard]] static std::uint64_t bit(Claim claim) { return std::uint64_t{1} << static_cast<unsigned>(claim); }
   [[nodiscard]] std::int32_t place(Claim claim) const { return places_[static_cast<std::size_t>(claim)]; }
 
   std::vector<ClaimInfo> infos_;
   std::vector<std::int32_t> places_;
+  std::uint64_t unjudged_ = 0;
 };
 
 }  // namespace orrery::locking

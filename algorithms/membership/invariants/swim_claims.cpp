@@ -432,7 +432,9 @@ void SwimJudge::judge_probed(const Step& step, NodeId subject, Verdicts& verdict
   Observer& self = observers_[step.node.value];
   ++self.periods;
   self.asked_about = no_node;
-  if (config_->options[step.node.value].probe_order != ProbeChoice::round_robin) return;
+  if (config_->options[step.node.value].probe_order != ProbeChoice::round_robin &&
+      !verdicts.is_named(SwimClaim::round_robin))
+    return;
   Cell& cell = self.cells.write()[subject.value];
   const std::uint32_t gap = self.periods - cell.probed;
   const std::uint32_t most = 2 * self.most_others - 1 + self.joined - cell.joined;

@@ -174,7 +174,9 @@ class PlacementJudge final : public Judge {
   void judge_order(const Moment& moment) const;
   void judge_replicas(const Moment& moment) const;
   /// The most keys that chance lets a member have; nothing: no bound is known, or there is nothing to share.
-  [[nodiscard]] std::optional<double> most_keys(const NodeOf& member, std::span<const NodeOf> members) const;
+  /// For a property that the scenario names, an algorithm without a known bound is held to that of random placement.
+  [[nodiscard]] std::optional<double> most_keys(const NodeOf& member, std::span<const NodeOf> members,
+                                                bool is_named) const;
   void judge_balance(const Moment& moment) const;
   void judge_cap(const Moment& moment) const;
 
@@ -339,8 +341,11 @@ void PlacementJudge::judge_moves(const Moment& moment) const {
                          std::all_of(moment.members.begin(), moment.members.end(),
                                      [&](const NodeOf& each) { return weighs_one(each.weight); });
   const bool promised =
-      config_->options.algorithm == Algorithm::mod || (info_->monotone && (info_->monotone_by_weight || all_alike));
-  if (!promised || moment.directory.bounded() != nullptr) return;
+      moment.directory.bounded() == nullptr &&
+      (config_->options.algorithm == Algorithm::mod || (info_->monotone && (info_->monotone_by_weight || all_alike)));
+  const bool checks_monotone = promised || moment.verdicts.is_named(Claim::monotone);
+  const bool is_share_named = moment.verdicts.is_named(Claim::moved_share);
+  if (!checks_monotone && !is_share_named) return;
   const std::vector<NodeId>& before = *ghost_.owners;
   const std::vector<NodeId>& after = *moment.directory.state.owners;
   const bool comes = change->after > change->before;
@@ -350,18 +355,19 @@ void PlacementJudge::judge_moves(const Moment& moment) const {
   std::uint64_t moved = 0;
   for (std::uint32_t i = 0; i < after.size(); ++i) {
     moved += before[i] == after[i] ? 0U : 1U;
+    if (!checks_monotone) continue;
     const bool kept = before[i] == after[i] || spec::is_minimal_move(change_of(before[i]), change_of(after[i]));
     moment.check(Claim::monotone, kept, [&] {
       return cited(moment.step.world, "{} moves from {} to {} although only {} changed", CitedKey{config_->key(i)},
                    before[i], after[i], change->node);
     });
   }
-  if (change->kind == Change::Kind::weight) return;
+  if (change->kind == Change::Kind::weight || !(promised || is_share_named)) return;
   // The node that came is a member now; the one that left was one.
   std::vector<NodeOf> members = moment.members;
   const NodeOf changed{change->node, comes ? change->after : change->before};
   if (!comes) members.push_back(changed);
-  const auto most = most_keys(changed, members);
+  const auto most = most_keys(changed, members, is_share_named);
   if (!most) return;
   moment.check(Claim::moved_share, static_cast<double>(moved) <= *most, [&] {
     return cited(moment.step.world, "{} of {} keys move when {} {}, but the statistical bound is {:.0f}", moved,
@@ -381,7 +387,8 @@ void PlacementJudge::judge_unmoved(const Moment& moment) const {
 }
 
 void PlacementJudge::judge_order(const Moment& moment) const {
-  if (!info_->order_independent || moment.directory.bounded() != nullptr || ghost_.standings.size() < 2) return;
+  const bool is_checked = info_->order_independent || moment.verdicts.is_named(Claim::order_independent);
+  if (!is_checked || moment.directory.bounded() != nullptr || ghost_.standings.size() < 2) return;
   std::vector<std::pair<NodeId, Ratio>> members;
   members.reserve(moment.members.size());
   for (const NodeOf& member : moment.members) members.emplace_back(member.node, member.weight);
@@ -446,10 +453,11 @@ void PlacementJudge::judge_replicas(const Moment& moment) const {
   }
 }
 
-std::optional<double> PlacementJudge::most_keys(const NodeOf& member, std::span<const NodeOf> members) const {
+std::optional<double> PlacementJudge::most_keys(const NodeOf& member, std::span<const NodeOf> members,
+                                                bool is_named) const {
   const Options& options = config_->options;
   // A hot key is one key, whatever its share of the requests.
-  if (options.hot_share.parts_per_billion > 0 || members.size() < 2) return std::nullopt;
+  if ((options.hot_share.parts_per_billion > 0 && !is_named) || members.size() < 2) return std::nullopt;
   double weights = 0;
   for (const NodeOf& each : members) weights += static_cast<double>(each.weight.parts_per_billion);
   const double part = static_cast<double>(member.weight.parts_per_billion) / weights;
@@ -465,7 +473,7 @@ std::optional<double> PlacementJudge::most_keys(const NodeOf& member, std::span<
   constexpr std::array even{Algorithm::jump,    Algorithm::anchor,     Algorithm::dx,
                             Algorithm::memento, Algorithm::rendezvous, Algorithm::rendezvous_weighted,
                             Algorithm::mod};
-  if (std::find(even.begin(), even.end(), options.algorithm) == even.end()) return std::nullopt;
+  if (!is_named && std::find(even.begin(), even.end(), options.algorithm) == even.end()) return std::nullopt;
   return hashing::load_limit(fair, risk);
 }
 
@@ -483,7 +491,7 @@ void PlacementJudge::judge_balance(const Moment& moment) const {
   double chi_square = 0;
   double fair_min = keys;
   for (const NodeOf& member : members) {
-    const auto most = most_keys(member, members);
+    const auto most = most_keys(member, members, moment.verdicts.is_named(Claim::balance));
     if (!most) return;
     const auto load = static_cast<double>(loads[member.node]);
     moment.check(Claim::balance, load <= *most, [&] {

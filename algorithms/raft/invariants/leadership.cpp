@@ -13,7 +13,8 @@ namespace orrery::raft {
 
 void LeadershipChecker::on_boot(const ServerEvent& event) {
   nodes_.on_boot(event);
-  if (event.config.options.check_quorum) replied_at_.resize(std::size_t{event.server_count()} * event.server_count());
+  if (event.config.options.check_quorum || event.verdicts.is_named(Claim::leads_by_quorum))
+    replied_at_.resize(std::size_t{event.server_count()} * event.server_count());
 }
 
 void LeadershipChecker::on_elected(const ServerEvent& event) {
@@ -38,7 +39,7 @@ void LeadershipChecker::on_heartbeat(const ServerEvent& event) {
   Node& node = nodes_[event.step.node];
   node.led += std::min(event.step.now - node.beat_at, options.heartbeat);
   node.beat_at = event.step.now;
-  if (replied_at_.empty() || !options.check_quorum) return;
+  if (replied_at_.empty() || !(options.check_quorum || event.verdicts.is_named(Claim::leads_by_quorum))) return;
 
   // A leader checks who has responded once per election timeout, and only when it sends heartbeats.
   const Duration patience = 2 * options.election_timeout.max + 3 * options.heartbeat;

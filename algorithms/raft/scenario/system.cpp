@@ -83,6 +83,13 @@ Parts bind(const SystemSetup& setup) {
   parts.server = [servers](NodeId node) { return make_server(servers.at(node), node); };
   parts.service = client_service(setup, servers.begin()->second->options.sessions_max);
   parts.founding = founding(setup.servers);
+  // A forced cluster may lack acknowledged writes, and a lease is safe only if every server respects it.
+  const auto count_reading = [&](Reads reads) {
+    return std::ranges::count_if(servers, [&](const auto& each) { return each.second->options.reads == reads; });
+  };
+  const auto with_leases = count_reading(Reads::lease);
+  if (count_reading(Reads::local) == 0 && (with_leases == 0 || with_leases == std::ssize(servers)))
+    parts.linearizable_if = "!operation=force_new_cluster";
   parts.client = [clients, mutants](NodeId node) { return make_client(clients.at(node), mutants); };
   return parts;
 }

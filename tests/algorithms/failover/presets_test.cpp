@@ -51,7 +51,7 @@ TEST_CASE("a coordinator waits for what remains of a lease that outlasts the det
   CHECK(run_fault(options, cut, R"("expect": {"stats": {"failover.failovers": 1}})").as_expected);
 
   const sim::RunResult mutated =
-      run_fault(options, cut, R"("mutants": ["failover.lease_wait_short"], "check": ["reference"])");
+      run_fault(options, cut, R"("mutants": ["failover.lease_wait_short"], "check": ["!defaults", "reference"])");
   REQUIRE(mutated.violation);
   CHECK(mutated.violation->claim == "failover.fences_first");
 }

@@ -18,7 +18,7 @@ namespace orrery::failover::test {
 inline std::string story_text(const std::string& system, const std::string& more) {
   return fmt::format(
       R"({{"name": "story", "duration": "12s", "network": {{"latency": "1ms..3ms"}}, "disk": {{"sync": "0.5ms..1ms"}},)"
-      R"( "calm": "6s", "budget": {{"nodes": 3}}, "system": {{"kind": "failover"{}}}, "check": ["failover"],)"
+      R"( "calm": "6s", "budget": {{"nodes": 3}}, "system": {{"kind": "failover"{}}}, "check": ["failover", "!linearizable"],)"
       R"( "workload": [{{"id": "load", "kind": "kv", "clients": 3, "rate": "90/s", "keys": 4}}]{}}})",
       system.empty() ? "" : ", " + system, more.empty() ? "" : ", " + more);
 }

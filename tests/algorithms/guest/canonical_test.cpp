@@ -51,7 +51,7 @@ TEST_CASE("operators add, remove and promote servers, and snapshots take the pla
 "workload": [{"kind": "kv", "rate": "5/s"}],
 "faults": [{"at": "5s", "id": "add", "op": "add_server n4"}, {"at": "10s", "id": "leave", "op": "remove_server n2"},
            {"at": "15s", "id": "learn", "op": "add_learner n2"}],
-"check": ["canonical-raft", "!raft.config_safety", "!raft.never_commit_previous_terms"],
+"check": ["!linearizable", "!raft.config_safety", "!raft.never_commit_previous_terms"],
 "expect": {"ops": {"add": "ok", "leave": "ok", "learn": "ok"}, "stats": {"facts.SnapshotTaken": "> 4"}}})";
   const sim::Plan plan = scenario::load_scenarios("operators.json", text, catalog()).front().plan;
   const sim::RunResult result = sim::run(plan, 1);
@@ -185,7 +185,7 @@ TEST_CASE("a follower with a slow disk commits only what is on that disk") {
 "system": {"kind": "canonical-raft", "nodes": 3, "election_timeout": "1s..2s", "heartbeat": "100ms"},
 "per_node": {"n3": {"disk": {"sync": "700ms"}}},
 "workload": [{"kind": "kv", "rate": "5/s"}],
-"check": [{"id": "beyond_its_disk", "never": "n3.commit_index > n3.durable_index"},
+"check": ["!defaults", {"id": "beyond_its_disk", "never": "n3.commit_index > n3.durable_index"},
           {"id": "is_behind", "sometimes": "n3.last_index > n3.durable_index"}],
 "expect": {"sometimes": ["is_behind"]}})";
   const sim::Plan plan = scenario::load_scenarios("slow.json", text, catalog()).front().plan;

@@ -44,7 +44,8 @@ class Digests(unittest.TestCase):
 
     def test_canonical_raft(self) -> None:
         # Only one invariant: others are violated early, which would end the runs.
-        self.check("scenarios/guests/canonical-raft.json", ["--set", 'check=["raft.state_machine_safety"]'],
+        self.check("scenarios/guests/canonical-raft.json",
+                   ["--set", 'check=["!defaults", "raft.state_machine_safety"]'],
                    "libraft-dev")
 
     def test_opendht(self) -> None:

@@ -64,7 +64,7 @@ std::string end_under(const std::string& kind, const std::string& mutant, const 
   const std::string text = R"({"name": "story", "luck": "quiet", "duration": "30s", "network": {"latency": "1ms"},
       "system": {"kind": ")" +
                            kind + "\"" + (system.empty() ? "" : ", " + system) +
-                           R"(}, "check": ["lock", "!reference"], )" +
+                           R"(}, "check": ["!defaults", "lock", "!reference"], )" +
                            (mutant.empty() ? "" : R"("mutants": [")" + mutant + "\"], ") + more + "}";
   return end_of(scenario::load("story.json", text, systems).front());
 }

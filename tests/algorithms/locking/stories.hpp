@@ -14,8 +14,8 @@ inline sim::Plan story(const std::string& kind, const std::string& more, const s
                        const std::string& claims = "\"lock\"") {
   const std::string text = R"({"name": "story", "luck": "quiet", "duration": "30s", "network": {"latency": "1ms"},
       "system": {"kind": ")" +
-                           kind + "\"" + (system.empty() ? "" : ", " + system) + R"(}, "check": [)" + claims + "]" +
-                           (more.empty() ? "" : ", " + more) + "}";
+                           kind + "\"" + (system.empty() ? "" : ", " + system) + R"(}, "check": ["!defaults")" +
+                           (claims.empty() ? "" : ", " + claims) + "]" + (more.empty() ? "" : ", " + more) + "}";
   return scenario::load("story.json", text, catalog()).front();
 }
 

@@ -83,7 +83,8 @@ TEST_CASE("a member that was considered dead requests the membership list until 
   const auto result = run_with(R"("check": ["swim"])");
   CHECK(end_of_members(result) == "pass");
   CHECK(reached(result, "swim.dissemination"));
-  CHECK(end_of_members(run_with(R"("check": ["swim.dissemination"], "mutants": ["swim.list_requested_once"])")) ==
+  CHECK(end_of_members(
+            run_with(R"("check": ["!defaults", "swim.dissemination"], "mutants": ["swim.list_requested_once"])")) ==
         "swim.dissemination");
 }
 

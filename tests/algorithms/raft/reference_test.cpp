@@ -42,7 +42,7 @@ scenario::Scenario small_swarm(const std::vector<std::string>& mutants, const st
       {"delay": "PreVoteReply", "by": "50ms..800ms", "share": 0.3},
       {"duplicate": "Request", "by": "20ms..200ms", "share": 0.1})json" +
                            more_faults + R"json(],
-    "check": ["reference"]})json";
+    "check": ["!defaults", "reference"]})json";
   scenario::LoadOptions options;
   options.mutants = mutants;
   options.set = set;

@@ -293,7 +293,7 @@ TEST_CASE("the evidence says so if the store never had a ring") {
   const System* const the_system = &store::system();
   const std::string text = R"({"name": "waiting", "duration": "5s", "faults": [{"crash": "n4", "permanent": true}],
       "system": {"kind": "sharded-kv", "nodes": 4, "suspect_after": "20s"},
-      "check": [{"property": "store.readable_again", "within": "3s"}]})";
+      "check": ["!defaults", {"property": "store.readable_again", "within": "3s"}]})";
   const sim::RunResult result = sim::run(scenario::load("waiting.json", text, std::span(&the_system, 1)).front(), 1);
   REQUIRE(result.violation);
   CHECK(result.violation->evidence.ends_with("coordinator has not formed the first ring"));
@@ -305,7 +305,7 @@ TEST_CASE("a spare that has joined counts toward the nodes that the first ring n
     const std::string text = fmt::format(
         R"({{"name": "spare", "duration": "8s", "faults": [{{"crash": "n3", "permanent": true}}, {}],
             "system": {{"kind": "sharded-kv", "nodes": 3, "spares": 1, "suspect_after": "{}"}},
-            "check": [{{"property": "store.readable_again", "within": "3s"}}]}})",
+            "check": ["!defaults", {{"property": "store.readable_again", "within": "3s"}}]}})",
         fault, suspect_after);
     return sim::run(scenario::load("spare.json", text, std::span(&the_system, 1)).front(), 1);
   };

@@ -23,7 +23,7 @@ std::string evidence_of(const std::string& isolation, const std::string& mutant,
       "system": {{"kind": "transactions", "nodes": 3, "isolation": "{}", "raft": {{"client_timeout": "150ms"}}}},
       "workload": [{{"id": "load", "kind": "transactions", "clients": 4, "think": "5ms", "keys": 3}}],
       "faults": [{{"every": "400ms", "drop": "Reply *->c1", "for": "200ms"}}],
-      "mutants": [{}], "check": ["{}"]}})json",
+      "mutants": [{}], "check": ["!defaults", "{}"]}})json",
       isolation, mutant.empty() ? "" : '"' + mutant + '"', claim);
   const System* const own = &system();
   const sim::Plan plan = scenario::load("load.json", text, std::span(&own, 1)).front();

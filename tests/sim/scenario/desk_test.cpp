@@ -66,7 +66,7 @@ sim::RunResult raft_run(const std::string& more) {
   const System* const raft = &raft::system();
   return sim::run(load("x.json",
                        R"({"name": "x", "duration": "4s", "system": {"kind": "raft", "nodes": 3},
-"check": ["raft.two_leaders"], "budget": "none", )" +
+"check": ["!defaults", "raft.two_leaders"], "budget": "none", )" +
                            more + "}",
                        std::span(&raft, 1))
                       .front(),
@@ -164,7 +164,7 @@ TEST_CASE("retries are counted, and a budget bounds them") {
     const std::string more = fmt::format(
         R"j(, "workload": [{{"id": "w", "kind": "questions", "clients": 2, "rate": "50/s", "timeout": "200ms"{}}}],
 "faults": [{{"id": "cut", "at": "1s", "cut": "clients->n1", "for": "1s"}}],
-"check": [{{"id": "bad", "sometimes": "w.goodput < 0.1"}}, {{"id": "good", "sometimes": "fault cut ended and w.goodput == 1"}},
+"check": ["!defaults", {{"id": "bad", "sometimes": "w.goodput < 0.1"}}, {{"id": "good", "sometimes": "fault cut ended and w.goodput == 1"}},
   {{"id": "many", "sometimes": "w.retries_per_request > 0.3"}}],
 "expect": {{"sometimes": ["bad", "good"], "stats": {{"w.retries_per_request": 0, "w.ops.retries.after(cut)": 0, "w.unavailable.max": "1s..1.3s",
   "w.ops.unknown.after(cut)": 0, "w.goodput.after(cut)": 0}}}})j",

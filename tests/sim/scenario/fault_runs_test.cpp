@@ -23,7 +23,7 @@ TEST_CASE("a crash by name: at its time, and back after its duration") {
 
 TEST_CASE("what stays is there when the calm has come, and what comes true eventually is judged beside it") {
   const std::string calm =
-      R"("calm": "4s", "check": [{"id": "served", "eventually": "w.ops.ok > 0", "within": "1s"}], )";
+      R"("calm": "4s", "check": ["!defaults", {"id": "served", "eventually": "w.ops.ok > 0", "within": "1s"}], )";
   const auto after = [&](const std::string& stays) {
     World world =
         world_after(plan_of(calm + R"("faults": [{"id": "gone", "at": "1s", "crash": ["n2", "n3"], "stagger": "6s")" +

@@ -29,7 +29,8 @@ class FaultsWithoutEffect(Commands):
         """How often the last fault fired, and how often it was skipped."""
         self.write({"name": "x", "strict": True, "duration": "3s", "system": {"kind": "raft", "nodes": 3},
                     "workload": [{"kind": "kv", "rate": "20/s"}], "budget": "none", "faults": list(faults),
-                    "check": ["raft.election_safety", "!unchecked.fault", "!evidence.faults", "!evidence.checks"],
+                    "check": ["!defaults", "raft.election_safety", "!unchecked.fault", "!evidence.faults",
+                              "!evidence.checks"],
                     **rest})
         last = self.result("s.json")["faults"][-1]
         return last["fired"], last["skipped"]

@@ -67,7 +67,7 @@ TEST_CASE("a correct run is judged to its end, and judging it changes nothing") 
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     CAPTURE(seed);
     const sim::RunResult with = sim::run(busy("\"raft\", \"linearizable\""), seed);
-    const sim::RunResult without = sim::run(busy("\"raft\""), seed);
+    const sim::RunResult without = sim::run(busy("\"!linearizable\""), seed);
     CHECK(with.outcome == sim::RunOutcome::pass);
     CHECK(with.digest == without.digest);
     CHECK(with.events == without.events);

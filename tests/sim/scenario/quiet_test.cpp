@@ -65,7 +65,7 @@ TEST_CASE("a permanent fault restarts the liveness deadline, also when it hits o
 TEST_CASE("a property can be violated before and after a permanent fault") {
   const auto claim_that_falls = [](const std::string& claim) {
     const auto plan = plan_of(R"("calm": "1s", "faults": [{"id": "gone", "at": "5s", "crash": "n1", "stays": true}], )"
-                              R"("check": [{"id": "c", "within": "1s", "eventually": ")" +
+                              R"("check": ["!defaults", {"id": "c", "within": "1s", "eventually": ")" +
                               claim + "\"}]");
     const sim::RunResult result = sim::run(plan, 1);
     return result.violation ? result.violation->at : Duration(0);
@@ -81,7 +81,7 @@ TEST_CASE("a property can be violated before and after a permanent fault") {
 TEST_CASE("a condition that must settle may change before its deadline but not after") {
   const auto evidence = [](const std::string& word, const std::string& claim) {
     const auto plan = plan_of(R"("calm": "4s", "faults": [{"id": "f", "at": "1s", "crash": "n1", "for": "1s"}], )"
-                              R"("check": [{"id": "c", "within": "1s", ")" +
+                              R"("check": ["!defaults", {"id": "c", "within": "1s", ")" +
                               word + "\": \"" + claim + "\"}]");
     const sim::RunResult result = sim::run(plan, 1);
     return result.violation ? result.violation->evidence : "";
@@ -94,7 +94,8 @@ TEST_CASE("a condition that must settle may change before its deadline but not a
 
 TEST_CASE("a violated scenario property reports the values in its condition") {
   const auto evidence = [](const std::string& claim) {
-    const sim::RunResult result = sim::run(plan_of(R"("calm": "2s", "check": [{"id": "c", )" + claim + "}]"), 1);
+    const sim::RunResult result =
+        sim::run(plan_of(R"("calm": "2s", "check": ["!defaults", {"id": "c", )" + claim + "}]"), 1);
     return result.violation ? result.violation->evidence : "";
   };
   CHECK(evidence(R"j("always": "count(servers) == 4")j") == "count(servers) == 4 (count(servers) is 5)");
@@ -121,9 +122,9 @@ TEST_CASE("under a permanent fault Raft is checked on the remaining servers, if 
 }
 
 TEST_CASE("a mutant that never elects a leader is caught despite a permanent fault") {
-  const sim::RunResult result =
-      run_raft(R"("calm": "8s", "mutants": ["raft.leader_id_kept"], "system.pre_vote": true, "expect": "any",)"
-               R"( "check": ["raft.leader_elected"], "faults": [{"at": "1s", "crash": "leader", "stays": true}])");
+  const sim::RunResult result = run_raft(
+      R"("calm": "8s", "mutants": ["raft.leader_id_kept"], "system.pre_vote": true, "expect": "any",)"
+      R"( "check": ["!defaults", "raft.leader_elected"], "faults": [{"at": "1s", "crash": "leader", "stays": true}])");
   REQUIRE(result.violation);
   CHECK(result.violation->claim == "raft.leader_elected");
 }

@@ -42,7 +42,7 @@ TEST_CASE("what is due while a client is busy waits, and is counted: overload sh
                 R"({"name": "x", "duration": "4s", "system": {"kind": "raft"}, "network": {"latency": "2ms"},
 "workload": [{"id": "kv", "kind": "kv", "clients": 2, "from": "1s", "until": "3s", "rate": ")" +
                     rate + R"("}],
-"check": [{"id": "behind", "sometimes": "kv.ops.waiting > 100"}],
+"check": ["!defaults", {"id": "behind", "sometimes": "kv.ops.waiting > 100"}],
 "expect": {"stats": {"kv.latency.max": "< 200ms", "kv.response.max": ")" +
                     (rate == "20/s" ? "< 200ms" : "> 1s") + R"("}}})",
                 catalog())
@@ -88,7 +88,9 @@ std::string answer(const std::string& at, const std::string& expression, const s
 }
 
 bool reached(const std::string& condition) {
-  return talk(R"("check": [{"id": "it", "sometimes": ")" + condition + R"("}], "expect": "any")").claims.back().holds;
+  return talk(R"("check": ["!defaults", {"id": "it", "sometimes": ")" + condition + R"("}], "expect": "any")")
+      .claims.back()
+      .holds;
 }
 
 std::string trouble_with(const std::string& condition) {

@@ -158,7 +158,7 @@ TEST_CASE("under pct what waited during a pause is not overtaken by what was ove
   const System* const system = &membership::swim_system();
   const sim::Plan plan =
       load("strategy.json", R"json({"name": "pauses", "duration": "4s", "calm": "1s", "budget": "none",
-      "system": {"kind": "swim", "nodes": 3, "period": "100ms", "ping_timeout": "40ms"}, "check": ["swim.asks_helpers"],
+      "system": {"kind": "swim", "nodes": 3, "period": "100ms", "ping_timeout": "40ms"}, "check": ["!defaults", "swim.asks_helpers"],
       "faults": [{"every": "150ms", "pause": "1 of servers", "for": "60ms..140ms"}]})json",
            std::span(&system, 1))
           .front();

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 /// Three Raft servers, of which n2 becomes the leader.
 Scenario raft_with(const std::string& patch) {
   nlohmann::json file = nlohmann::json::parse(R"({
-    "name": "targets", "duration": "2s", "check": ["raft.election_safety"],
+    "name": "targets", "duration": "2s", "check": ["!defaults", "raft.election_safety"],
     "system": {"kind": "raft", "nodes": 3, "election_timeout": "900ms..950ms"},
     "per_node": {"n2": {"election_timeout": "150ms..200ms"}},
     "workload": [{"id": "kv", "kind": "kv", "clients": 1, "rate": "20/s"}]})");

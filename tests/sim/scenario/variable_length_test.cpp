@@ -56,8 +56,10 @@ TEST_CASE("a run ends once it has recovered, unless its duration is fixed") {
 }
 
 TEST_CASE("a run does not end while something is still to be checked") {
-  CHECK(length_of_pass(R"({"check": [{"id": "a", "eventually": "kv.ops.ok >= 120", "within": "9s"}]})") > 6s);
-  CHECK(length_of_pass(R"({"check": [{"id": "a", "settles": "count(leader) == 1", "within": "6s"}]})") > 8s);
+  CHECK(length_of_pass(R"({"check": ["!defaults", {"id": "a", "eventually": "kv.ops.ok >= 120", "within": "9s"}]})") >
+        6s);
+  CHECK(length_of_pass(R"({"check": ["!defaults", {"id": "a", "settles": "count(leader) == 1", "within": "6s"}]})") >
+        8s);
   CHECK(length_of_pass(R"({"workload": [{"id": "a", "clients": "c", "ops": [{"at": "27s", "op": "get x"}]}]})") > 9s);
   CHECK(length_of_pass(R"({"workload": [{"id": "a", "clients": "c",
       "ops": [{"when": "healed", "after": "3s", "op": "get x"}]}]})") > 5s);
@@ -67,7 +69,8 @@ TEST_CASE("a run does not end while something is still to be checked") {
 }
 
 TEST_CASE("a time limit beyond the recovery period is waited for, or else reported") {
-  const std::string stuck = R"({"check": [{"id": "a", "eventually": "count(leader) == 3", "within": "10.5s"}])";
+  const std::string stuck =
+      R"({"check": ["!defaults", {"id": "a", "eventually": "count(leader) == 3", "within": "10.5s"}])";
   CHECK(sim::run(scenario_with(stuck + "}").plan, 1).outcome == sim::RunOutcome::violation);
   const sim::RunResult fixed = sim::run(scenario_with(stuck + R"(, "duration": "30s"})").plan, 1);
   REQUIRE_FALSE(fixed.remarks.doubts.empty());
@@ -80,8 +83,9 @@ TEST_CASE("a short run need not contain every recurring fault") {
 
 TEST_CASE("a grace period passes a late recovery with a warning, and still fails one that never comes") {
   const auto with_goal = [](const std::string& goal) {
-    return scenario_with(R"({"duration": {"grace": "20s"}, "check": [{"id": "a", "within": "9s", "eventually": ")" +
-                         goal + "\"}]}");
+    return scenario_with(
+        R"({"duration": {"grace": "20s"}, "check": ["!defaults", {"id": "a", "within": "9s", "eventually": ")" + goal +
+        "\"}]}");
   };
   const sim::RunResult early = sim::run(with_goal("since(down) > 3s").plan, 1);
   CHECK(early.remarks.warnings.empty());

@@ -197,7 +197,7 @@ TEST_CASE("causes are declared only for properties that exist, in a system that 
 
 TEST_CASE("a liveness property cites why it is stuck") {
   const TraceFile trace = trace_of(R"({"name": "No quorum", "duration": "30s", "system": {"kind": "raft", "nodes": 3},
-    "network": {"loss": 1}, "check": [{"property": "raft.leader_elected", "within": "1s"}]})");
+    "network": {"loss": 1}, "check": ["!defaults", {"property": "raft.leader_elected", "within": "1s"}]})");
   CHECK(all_of_kind<ClaimViolated>(trace).at(0).reason == "no_leader");
 }
 

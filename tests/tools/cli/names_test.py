@@ -31,7 +31,7 @@ PIECES = [*"ab1 -+#[]'\"\\$`%*?!~&;|<>(){}=:,@\t\n\r\x1b\x7f\x85\u2028é名", " 
 FAILING = {"name": "No leader may be elected", "duration": "8s", "recovery": "6s",
            "system": {"kind": "raft", "nodes": 3}, "workload": [{"kind": "kv", "clients": 1, "rate": "1/s"}],
            "faults": [{"at": "1s", "crash": "leader", "for": "200ms"}],
-           "check": [{"id": "no_leader", "never": "leader.term >= 1"}]}
+           "check": ["!defaults", {"id": "no_leader", "never": "leader.term >= 1"}]}
 # Stands in for orrery, and logs its arguments.
 RECORDER = "#!/bin/sh\nprintf '%s\\0' \"$@\" >>\"$ARGUMENTS\"\n"
 

@@ -73,7 +73,7 @@ class Assertions(ScenarioRuns):
     def test_check_and_expect_can_name_one(self) -> None:
         system = node(printed("always", "a", holds=False), "sleep 1", printed("always", "b", holds=False))
         self.violates("assert: b", system, check=["programs", "!assert: a"])
-        self.violates("assert: b", system, check=["assert: b"])
+        self.violates("assert: b", system, check=["!defaults", "assert: b"])
         self.passes(system, check=["programs", "!programs.assertions"])
         self.passes(system, expect={"violates": "assert: a"})
         self.passes(node(printed("reachable", "r")), expect={"sometimes": "assert: r"})
@@ -192,7 +192,7 @@ class Failures(ScenarioRuns):
         violation = self.violates(
             "conserved",
             {**node("echo 'BROKEN: total is 310, not 300'"), "facts": {"broken": "BROKEN"}},
-            check=[{"id": "conserved", "never": "fact Logged[what=='broken']"}],
+            check=["!defaults", {"id": "conserved", "never": "fact Logged[what=='broken']"}],
         )
         self.assertIn('n1 printed "BROKEN: total is 310, not 300"', violation["evidence"])
 
@@ -201,7 +201,7 @@ class Failures(ScenarioRuns):
             "finishes",
             {**node("sleep 1; echo done"), "facts": {"done": "done"}},
             faults=[{"at": "2s", "pause": "n1", "for": "500ms"}],
-            check=[{"id": "finishes", "eventually": "fact Logged[what=='done']", "within": "2s"}],
+            check=["!defaults", {"id": "finishes", "eventually": "fact Logged[what=='done']", "within": "2s"}],
         )
         self.assertIn("it was true at 1s, before the faults ended at 2.5s", violation["evidence"])
 

@@ -71,7 +71,12 @@ class BuiltInClients(ScenarioRuns):
     def test_a_scripted_operation_goes_to_its_server(self) -> None:
         needs.program("redis-server")
         workload = script(("put x 1", "n1", "ok"), ("put x 2", "n2", "ok"), ("get x", "n1", "ok 1"))
-        self.passes({"nodes": {"n1, n2": REDIS}}, workload=workload, duration="6s")
+        self.passes({"nodes": {"n1, n2": REDIS}}, workload=workload, duration="6s", check=["!linearizable"])
+
+    def test_the_history_is_checked_by_default(self) -> None:
+        forgetful = http_server((204, ""), (404, ""))
+        workload = script(("put x 1", "n1", "ok"), ("get x", "n1", "ok"))
+        self.violates("linearizable", forgetful, workload=workload)
 
     def test_each_way_to_frame_an_http_response(self) -> None:
         for response in ("HTTP/1.1 200 OK\r\ncontent-length:2\r\n\r\n42",
@@ -96,18 +101,18 @@ class BuiltInClients(ScenarioRuns):
         ]:
             with self.subTest(operations):
                 workload = script(*((op, "n1", outcome) for op, outcome in operations.items()))
-                self.passes(server, workload=workload, check=["linearizable"])
+                self.passes(server, workload=workload, check=["!defaults", "linearizable"])
 
     def test_a_lock_is_tried_again_on_a_new_connection(self) -> None:
         self.passes(http_server((409, ""), (200, "7"), version="1.0"), workload=script(("acquire l", "n1", "ok")))
 
     def test_a_lock_is_still_held_after_a_failed_release(self) -> None:
         workload = script(("acquire l", "n1", "ok"), ("release l", "n1", "fail"), ("release l", "n1", "ok"))
-        self.passes(http_server((200, ""), (429, "")), workload=workload, check=["linearizable"])
+        self.passes(http_server((200, ""), (429, "")), workload=workload, check=["!defaults", "linearizable"])
 
     def test_a_fencing_token_may_end_with_a_newline(self) -> None:
         workload = script(*((f"{op} l", "n1", "ok") for op in ("acquire", "release", "acquire")))
-        self.violates("linearizable", http_server((200, "7\n")), workload=workload, check=["linearizable"])
+        self.violates("linearizable", http_server((200, "7\n")), workload=workload, check=["!defaults", "linearizable"])
 
     def test_one_kind_of_operation_always_fails(self) -> None:
         workload = script(*[("put x 1", "n1", "fail"), ("get x", "n1", "ok")] * 3)
@@ -137,7 +142,7 @@ class BuiltInClients(ScenarioRuns):
         for target, requests in [("n1:80", 6), (":80", 6), ("?:80", 1), ("", 1)]:
             with self.subTest(target):
                 self.passes(parrot(f"-MOVED 1 {target}\r\n"), workload=script(("put a 1", "n1", "fail")),
-                            check=["programs.runs_on"])
+                            check=["!defaults", "programs.runs_on"])
                 self.assertEqual(len(self.times("| got")), requests)
 
     def test_the_time_to_answer_counts_from_the_first_request(self) -> None:

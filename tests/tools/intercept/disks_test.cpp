@@ -118,7 +118,7 @@ bool is_found(const std::string& store) {
 std::vector<std::string> failing_syncs() {
   return {"--fault", R"({"at": "50ms", "disk_error": "n1", "calls": "sync", "for": "50ms"})",
           "--set",   "faults.power.from=400ms",
-          "--set",   R"(check=["programs.history"])"};
+          "--set",   R"(check=["!defaults", "programs.history"])"};
 }
 
 void check_correct_stores(const std::string& seeds) {

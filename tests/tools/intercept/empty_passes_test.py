@@ -249,12 +249,12 @@ class BadInput(ScenarioRuns):
     def test_an_unknown_pattern_name(self) -> None:
         system = {"nodes": {"n1": "sleep 100"}, "facts": {"broken": "BROKEN"}, "leader": "leads"}
         for rest in (
-            {"check": [{"id": "p", "never": "fact Logged[what=='borken']"}]},
+            {"check": ["!defaults", {"id": "p", "never": "fact Logged[what=='borken']"}]},
             {"faults": [{"when": "fact Logged[what==borken]", "pause": "n1", "for": "1s"}]},
         ):
             self.assertIn('did you mean "broken"', self.refuses(system, **rest))
         result = self.passes(
-            system, check=[{"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
+            system, check=["!defaults", {"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
         )
         self.assertIn("no program printed anything", " ".join(result["warnings"]))
 

@@ -30,7 +30,7 @@ class FailureCauses(ScenarioRuns):
         """A clock step makes the lock expire early, and a worker takes an error for a grant."""
         nodes = {"server": "python3 -S {cwd}/lock.py server", "w1..w2": "python3 -S {cwd}/lock.py worker fails-open"}
         self.write({"nodes": nodes, "waits_for": {"w1..w2": "server"}}, faults=faults, duration="6s", recovery="2s",
-                   budget={"nodes": 1}, check=["lock.belief_exclusion"])
+                   budget={"nodes": 1}, check=["!defaults", "lock.belief_exclusion"])
 
     def keep_failure(self, *faults: dict, shrink: bool = False) -> pathlib.Path:
         self.write_lock(*faults)

@@ -29,7 +29,7 @@ class Jobs(ScenarioRuns):
                 violation = self.violates(
                     "programs.jobs_pass",
                     {"nodes": IDLE, group: {"j": "echo total is 310; exit 3"}},
-                    check=["programs.runs_on"],
+                    check=["!defaults", "programs.runs_on"],
                 )
                 self.assertEqual(violation["evidence"], "j exited with status 3. Last output: total is 310")
                 self.assertEqual(violation["last_lines"], {"j": ["total is 310"]})

@@ -92,7 +92,7 @@ class Minimizing(ScenarioRuns):
         scenario = {"name": "early load", "strict": True, "duration": "3s", "system": {"kind": "raft"},
                     "workload": [{"kind": "kv", "clients": 1, "think": "50ms", "until": "800ms"}],
                     "faults": [{"at": "1s", "crash": "n1", "for": "100ms"}],
-                    "check": ["raft.election_safety", "!evidence.checks"]}
+                    "check": ["!defaults", "raft.election_safety", "!evidence.checks"]}
         (self.directory / "s.json").write_text(json.dumps(scenario))
         self.assertIn("evidence.load", self.call("run", "s.json", status=4))
         scenario["origin"] = {"format": 4, "scenario": "s.json", "seed": 1, "actions": {"before": 9, "after": 1}}

@@ -126,7 +126,7 @@ class NetworkChoices(ScenarioRuns):
     def test_a_request_that_was_given_up_is_not_blamed_for_a_hang(self):
         system = self.pair(GIVES_UP)
         violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
-                                  check=["programs.jobs_finish"])
+                                  check=["!defaults", "programs.jobs_finish"])
         self.assertIn("It waits for the futex", violation["evidence"])
         self.assertIn("got no reply, but a later one did", violation["evidence"])
 
@@ -135,7 +135,7 @@ class NetworkChoices(ScenarioRuns):
         # An empty line gets no reply. After a kill the read returns, and the driver hangs for another reason.
         system = self.pair(CONNECT + "server.send(b'\\n')\nserver.recv(1)\nthreading.Event().wait()")
         fault = {"at": "1s", "for": "1s"}
-        self.write({**system, "drivers_must_end": True}, check=["programs.jobs_finish"],
+        self.write({**system, "drivers_must_end": True}, check=["!defaults", "programs.jobs_finish"],
                    faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "crash": "s", "lose": "nothing"},
                                      {**fault, "pause": "s"}]}])
         text, _ = self.fuzz("1..12", "--no-shrink", status=1)
@@ -148,7 +148,7 @@ class NetworkChoices(ScenarioRuns):
     def test_a_read_without_an_open_request_is_diagnosed(self):
         system = self.pair(CONNECT + "server.send(b'1\\n')\nserver.recv(2, socket.MSG_WAITALL)")
         fault = {"at": "1s", "for": "1s"}
-        self.write({**system, "drivers_must_end": True}, check=["programs.jobs_finish"],
+        self.write({**system, "drivers_must_end": True}, check=["!defaults", "programs.jobs_finish"],
                    faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "pause": "s"}]}])
         text, _ = self.fuzz("1..8", "--no-shrink", status=1)
         self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
@@ -161,7 +161,8 @@ class NetworkChoices(ScenarioRuns):
                    "waits_for": {"p": "s"}}
         for node, system in (("d", loop), ("p", proxied)):
             violation = self.violates("programs.jobs_finish", {**system, "drivers_must_end": True},
-                                      check=["programs.jobs_finish"], faults=[{"at": "1s", "crash": "s", "for": "1s"}])
+                                      check=["!defaults", "programs.jobs_finish"],
+                                      faults=[{"at": "1s", "crash": "s", "for": "1s"}])
             self.assertIn(f"{node} has not noticed that s lost their connection", violation["evidence"])
 
     @slow
@@ -191,7 +192,7 @@ class NetworkChoices(ScenarioRuns):
     def test_a_killed_client_does_not_reset_its_unfinished_handshake(self):
         server = self.python("s", ONE_AT_A_TIME.replace("peer.send(peer.recv(1))", "print('got', *peer.recv(1))"))
         client = self.python("c", CONNECT + "server.send(b'x')\ntime.sleep(99)")
-        self.passes({"nodes": {"s": server, "c": client}}, check=["programs.runs_on"],
+        self.passes({"nodes": {"s": server, "c": client}}, check=["!defaults", "programs.runs_on"],
                     duration="20s", faults=[{"drop": "Segment[kind==data] c->s", "from": "0s", "for": "600ms"},
                                             {"at": "100ms", "crash": "c", "lose": "nothing", "for": "2s"}])
         self.assertEqual(self.numbers(r"got (\d+)"), [ord("x")] * 2)

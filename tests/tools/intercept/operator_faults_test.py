@@ -55,7 +55,7 @@ class Exec(ImageRuns):
     def test_a_failure_is_a_warning_and_a_fact(self) -> None:
         faults = [{"id": "admin", "at": "1s", "exec": "n1", "command": "exit 3"}]
         self.assertIn("fault admin exited with status 3 on n1", str(self.passes(IDLE, faults=faults)["warnings"]))
-        self.violates("ok", IDLE, faults=faults, check=[{"id": "ok", "never": "fact Executed[status!=0]"}])
+        self.violates("ok", IDLE, faults=faults, check=["!defaults", {"id": "ok", "never": "fact Executed[status!=0]"}])
 
     def test_a_command_on_a_node_that_is_down_is_a_warning(self) -> None:
         for restart in RESTARTS:
@@ -173,7 +173,7 @@ class Scenarios(ImageRuns):
                   {"every": "2s", "dns_slow": "n1", "by": "1s", "for": "1s"},
                   {"at": "6s", "exec": "n3", "command": ask}]
         self.write({"nodes": {"n1..n3": "exec sleep 1000"}}, faults=faults,
-                   check=[{"id": "resolves", "never": "fact Executed[status!=0]"}])
+                   check=["!defaults", {"id": "resolves", "never": "fact Executed[status!=0]"}])
         self.fuzz("1..1", "--jobs", "1", status=1)
         saved = next((self.directory / "out").glob("resolves*.json"))
         self.assertNotIn('"dns_slow"', saved.read_text())

@@ -44,7 +44,8 @@ class OwedChecks(ImageRuns):
         for kind, reply, keys, warns in [("sharded-kv", "Answer", 1, True), ("sharded-kv", "Answer", 64, False),
                                          ("raft", "Reply", 1, False)]:
             self.write({"kind": kind, "client_timeout": "20ms"}, duration="5s", faults=[{"at": "1s", "drop": reply}],
-                       workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}], check=["linearizable"])
+                       workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}],
+                       check=["!defaults", "linearizable"])
             self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=0), warns)
 
     def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:
@@ -83,9 +84,10 @@ class OwedChecks(ImageRuns):
             result = self.passes({"nodes": {"n1": "sleep 99"}, "drivers": {"d": "true"}, **jobs}, **crash)
             self.assertIn("evidence.checks", [each["name"] for each in result["doubts"]])
 
-    def test_a_false_assertion_that_the_scenario_does_not_name_gets_a_warning(self) -> None:
+    def test_a_false_assertion_is_a_violation_unless_it_is_excluded(self) -> None:
         system = {"nodes": {"n1": "echo assert=always name=x holds=false; sleep 99"}}
-        self.assertIn('"x" failed', str(self.passes(system, check=["programs.runs_on"])["warnings"]))
+        self.violates("assert: x", system, check=["programs.runs_on"])
+        self.assertIn('"x" failed', str(self.passes(system, check=["!defaults", "programs.runs_on"])["warnings"]))
         self.assertFalse(self.passes(system, check=["programs", "!assert: x"]).get("warnings"))
 
     @slow
@@ -123,7 +125,7 @@ class OwedChecks(ImageRuns):
         self.assertIn('finally_audit" was never reached', self.fuzz("1..2", status=1)[0])
 
     def test_a_campaign_that_checked_nothing_fails(self) -> None:
-        self.write({"nodes": {"n1": "sleep 99"}}, check=["programs.one_leader"])
+        self.write({"nodes": {"n1": "sleep 99"}}, check=["!defaults", "programs.one_leader"])
         self.assertIn("checked none of its properties", self.call("run", "s.json", status=0))
         text, report = self.fuzz("1..2", status=1)
         self.assertNotIn("confidence", text)
@@ -149,7 +151,7 @@ class OwedChecks(ImageRuns):
         workload = [{"clients": "c1", "ops": [{"at": "1s", "op": "acquire L0"}]},
                     {"kind": "locks", "clients": "c2", "keys": 1, "think": "50ms", "from": "2s"}]
         for kind in ("raft-lock", "session-lock"):
-            self.write({"kind": kind}, duration="30s", check=["lock.progress"], workload=workload,
+            self.write({"kind": kind}, duration="30s", check=["!defaults", "lock.progress"], workload=workload,
                        faults=[{"at": "3s", "crash": "c1", "for": "100ms"}])
             self.call("run", "s.json", status=0)
             self.assertIn("no client holds", self.call("run", "s.json", "--mutant", "lock.never_expires", status=1))

@@ -131,7 +131,7 @@ class ErrorLines(ScenarioRuns):
 
     def test_an_error_that_begins_with_a_clock_fault_is_not_learned_as_usual(self) -> None:
         system = {"nodes": {"n1": f"sleep 3; {self.REPEATED}"}, "final": {"idle": "sleep 20"}}
-        self.violates("programs.no_new_errors", system, budget="none", check=["programs.no_new_errors"],
+        self.violates("programs.no_new_errors", system, budget="none", check=["!defaults", "programs.no_new_errors"],
                       faults=[{"at": "2s", "clock_jump": "n1", "by": "1s"}])
 
     def test_other_errors_are_not(self) -> None:

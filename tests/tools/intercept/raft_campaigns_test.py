@@ -38,12 +38,12 @@ class Scale(ScenarioRuns):
         self.write(system, duration={"max": "14s", **duration}, recovery="4s",
                    workload=[{"kind": "kv", "clients": 1, "rate": "10/s", "timeout": "1s", "until": "12s"}],
                    faults=[{"at": "2s..4s", "pause": "n1", "for": "1s"}],
-                   check=[{"property": "programs.comes_back", "within": "3s"}])
+                   check=["!defaults", {"property": "programs.comes_back", "within": "3s"}])
 
     def resolved(self, scale: float) -> list:
         self.write_scalable(scripted(n1=[]), scale=scale, election="1s")
         file = json.JSONDecoder().raw_decode(self.call("validate", "--resolve", "s.json", status=0))[0]
-        (load,), (fault,), (check,) = file["workload"], file["faults"], file["check"]
+        (load,), (fault,), (_, check) = file["workload"], file["faults"], file["check"]
         return [file["duration"], fault["at"], fault["for"], load["rate"], load["until"], load["timeout"],
                 check["within"]]
 
@@ -78,7 +78,7 @@ class Scale(ScenarioRuns):
 
 class Activity(ScenarioRuns):
     def campaign(self, system: dict, check: list[str]) -> str:
-        self.write(system, duration="3s", check=["raft.election_safety", *check])
+        self.write(system, duration="3s", check=["!defaults", "raft.election_safety", *check])
         return self.fuzz("1..2", status=0)[0]
 
     def test_the_hard_cases_are_counted_over_all_seeds(self) -> None:
@@ -99,7 +99,7 @@ class Activity(ScenarioRuns):
         self.assertIn("take a snapshot and compact its log every few entries", text)
 
     def test_too_few_leader_changes_are_a_doubt_only_if_the_scenario_asks_for_them(self) -> None:
-        self.write(scripted(n1=[LEADER]), duration="3s", check=["raft"],
+        self.write(scripted(n1=[LEADER]), duration="3s", check=["!defaults", "raft"],
                    faults=[{"at": "1s", "pause": "n1", "for": "1s"}])
         self.assertRegex(self.fuzz("1..2", status=0)[0], r"WARNING +2 seeds had only 0 leader changes")
         text = self.campaign(scripted(n1=[LEADER]), ACTIVITIES)

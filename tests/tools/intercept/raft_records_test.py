@@ -58,7 +58,8 @@ def print_terms_with_ids(scenario: dict) -> None:
 ADVICE: dict[str, tuple[str, Callable[[dict], None]]] = {
     "nuraft-start": ("raft.election_safety",
                      edit_script("n2.sh", lambda line: "sleep 0.2" if '"leader"' in line else line)),
-    "nuraft-quorum-size": ("raft.quorum_log", lambda scenario: scenario.update(check=["raft", "!raft.quorum_log"])),
+    "nuraft-quorum-size": ("raft.quorum_log",
+                           lambda scenario: scenario.update(check=["!defaults", "raft", "!raft.quorum_log"])),
     "openraft-two-leaders": ("raft.election_safety", print_terms_with_ids),
     "ra-commit-index": ("raft.monotonic_commit_index",
                         edit_script("n2.sh", lambda line: line.replace('0, "entries": [[2', '2, "entries": [[2'))),

@@ -38,6 +38,7 @@ def scenario(feed, damage):
     }
     if feed == "workload":
         system.update(client="http", port=80, requests={"get": "GET /{key}", "put": "POST /{key}"})
+        whole["check"].append("!linearizable")  # the servers store nothing
         whole["workload"] = [{"kind": "kv", "clients": 2, "mix": {"get": 1, "put": 1}, "rate": "10/s", "from": "1s"}]
     else:
         system[f"{feed}s" if is_probe else "drivers"] = {"c1, c2": f"{APP} {feed}"}

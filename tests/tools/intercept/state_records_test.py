@@ -94,25 +94,27 @@ class StateRecords(ScenarioRuns):
 
     def test_conditions_compare_fields_across_nodes(self) -> None:
         system = printing(n1=[{"state": {"epoch": 9}}], n2=[{**LEADER, "epoch": 9}, {**LEADER, "epoch": 10}])
-        self.violates("behind", system, check=[{"id": "behind", "never": "n1.epoch < leader.epoch"}])
+        self.violates("behind", system, check=["!defaults", {"id": "behind", "never": "n1.epoch < leader.epoch"}])
         self.assertEqual(len(self.times('"epoch": 10')), 1)
 
     def test_a_field_may_change_its_type(self) -> None:
         self.passes(printing(n1=[{"ring": ["a"]}, {"ring": {"a": 1, "b": 2}}, {"ring": ["b"]}]))
         states = [{"state": {"peers": each}} for each in (3, {"a": 1}, {"b": 2})]
-        self.violates("both", printing(n1=states), check=[{"id": "both", "never": "n1.peers.a < n1.peers.b"}])
+        self.violates("both", printing(n1=states),
+                      check=["!defaults", {"id": "both", "never": "n1.peers.a < n1.peers.b"}])
 
     def test_named_groups_are_fields(self) -> None:
         system = {**printing(n1=["commit=9 last=10", "commit=11 last=10"]),
                   "facts": {"state": r"commit=(?<commit>\d+) last=(?<last>\d+)"}}
-        self.violates("within", system, check=[{"id": "within", "never": "n1.commit > n1.last"}])
+        self.violates("within", system, check=["!defaults", {"id": "within", "never": "n1.commit > n1.last"}])
         self.assertEqual(len(self.times("commit=11")), 1)
 
     def test_a_misspelled_field_is_no_pass(self) -> None:
-        self.write(printing(n1=[{"state": {"epoch": 1}}]), check=[{"id": "low", "never": "n1.epok > 5"}])
+        self.write(printing(n1=[{"state": {"epoch": 1}}]), check=["!defaults", {"id": "low", "never": "n1.epok > 5"}])
         report = self.call("run", "s.json", status=0)
         self.assertIn('reads the field "epok", but the programs printed only epoch', report)
-        self.assertIn("can never be", self.refuses(printing(n1=[]), check=[{"id": "x", "never": "n1.role == 'boss'"}]))
+        self.assertIn("can never be",
+                      self.refuses(printing(n1=[]), check=["!defaults", {"id": "x", "never": "n1.role == 'boss'"}]))
 
     def test_holder_selects_whoever_holds_that_lock(self) -> None:
         history = [{"process": "p", "type": "invoke", "workload": "lock", "op": "acquire", "key": "M"},
@@ -152,7 +154,7 @@ class StateRecords(ScenarioRuns):
     def test_the_records_of_servers_without_clients_count_as_operations(self) -> None:
         rings = [{"ring": ["a"], "owners": {"k": "a"}}] * 5
         self.write(printing(n1=rings), faults=[{"at": "250ms", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
-                   strict=True, recovery="2s", duration="3s", check=["ring"])
+                   strict=True, recovery="2s", duration="3s", check=["!defaults", "ring"])
         self.call("fuzz", "s.json", "--seeds", "1", status=0)
 
     def test_a_missing_file_of_the_project_is_reported_with_its_command(self) -> None:

@@ -55,7 +55,7 @@ class TcpFaults(ScenarioRuns):
                 "drivers": {name: self.python(name, CLIENT + code) for name, code in drivers.items()}}
 
     def seen(self, system: dict, *faults: dict, **rest: object) -> list[list[str]]:
-        self.passes(system, faults=faults, check=["programs.runs_on"], **rest)
+        self.passes(system, faults=faults, check=["!defaults", "programs.runs_on"], **rest)
         return [line.split() for line in re.findall(r"saw (.*)", (self.directory / "s.log").read_text())]
 
     def test_the_seed_chooses_one_connection_to_reset_at_both_ends(self):
@@ -122,7 +122,7 @@ print("saw", ask(busy), ask(probed), ask(connect()), ask(idle))
     @slow
     def test_a_hang_names_the_dropped_connection_and_is_minimized(self):
         system = self.system(d="server = connect(None)\nask(server)\ntime.sleep(3)\nask(server)")
-        self.write({**system, "drivers_must_end": True}, duration="20s", check=["programs.jobs_finish"],
+        self.write({**system, "drivers_must_end": True}, duration="20s", check=["!defaults", "programs.jobs_finish"],
                    faults=[{"at": "0s..500ms", "tcp_drop_idle": "s", "idle": "2s", "for": "5s"},
                            {"at": "8s", "tcp_truncate": "s", "for": "1s"}])
         text, _ = self.fuzz("1..1", "--jobs", "1", status=1)

@@ -147,7 +147,7 @@ class Evidence(ScenarioRuns):
             whole = {"system": {"kind": kind}, "workload": [workload], "faults": [fault]}
             self.campaign(whole, 0)
             changes = [{"workload": []}, {"workload": [{**workload, "until": "400ms"}]},
-                       {"workload": [{**workload, "from": "3s"}]}, {"check": []}]
+                       {"workload": [{**workload, "from": "3s"}]}, {"check": ["!defaults"]}]
             for change in changes + without_faults(fault, "n1"):
                 self.campaign({**whole, **change}, 4)
 

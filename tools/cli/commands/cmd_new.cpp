@@ -91,11 +91,10 @@ Json starter_scenario(const std::string& name, const System& system, bool has_sc
                      {"crash", "n1"},
                      {"for", "500ms"},
                      {"//", "try \"leader\" or \"1 of servers\" if the system has such roles"}}};
-  if (system.runs_programs && !system.bundles.empty()) json["check"] = {system.bundles.front().name};
   adapt_to_system(system, json);
   json["variants"] = {{"steady",
                        {{"faults.crash", nullptr},
-                        {json.contains("check") ? "check+" : "check", Json::array({"!evidence.faults"})},
+                        {"check", Json::array({"!evidence.faults"})},
                         {"//", "the same scenario without the crash"}}},
                       {"crash", Json::object()}};
   return json;

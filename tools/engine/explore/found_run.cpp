@@ -91,6 +91,7 @@ FoundRun found_run(const SearchStart& start, std::span<const explore::Act> acts,
   found.claim = what_broke(failure);
   found.ends_process = !failure.death.empty();
   found.summary = summary_of_failure(plan_of(start, file), trials);
+  for (const std::string& entry : start.plan.implied_checks) file["check"].push_back(entry);
   found.steps = file["steps"].size() - start.document["steps"].size();
   file["name"] = fmt::format("{}, found by model checking {}", found.claim, from.substr(from.rfind('/') + 1));
   file["about"] = found.summary.text;

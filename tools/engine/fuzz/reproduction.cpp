@@ -64,6 +64,11 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
   scenario::Scenario own = scenario;
   set_member(own.document.root, "seed", group.seed);
   JsonValue root = scenario::resolved(own);
+  if (const std::vector<std::string>& implied = scenario.plan.implied_checks; !implied.empty()) {
+    trace::Json check = scenario::parse_json(formatted(root)).value("check", trace::Json::array());
+    for (const std::string& entry : implied) check.push_back(entry);
+    set_member(root, "check", check);
+  }
   root.members.erase("runs");
   root.members.erase("teach");
   if (is_of_many_runs(root.find("draw"))) root.members.erase("draw");

@@ -66,6 +66,7 @@ trace::Json with_earlier_faults(trace::Json file, const trace::Json& copy) {
 scenario::Scenario expecting_pass(const scenario::Scenario& scenario) {
   if (scenario.plan.expect.kind == sim::Expectation::Kind::pass) return scenario;
   trace::Json file = scenario_json(scenario);
+  for (const std::string& entry : scenario.plan.implied_checks) file["check"].push_back(entry);
   file["expect"] = "pass";
   return scenario_from(file, scenario);
 }

@@ -80,11 +80,14 @@ void Draft::keep_surroundings(const Json& original, const sim::Plan& plan) {
 
 /// Claims that the file wrote itself speak of faults and workloads that are gone: only the one that fell stays.
 void Draft::keep_claims(const Json& original, const sim::Plan& plan, const std::string& violated) {
-  if (!original.contains("check")) return;
   Json check = Json::array();
-  for (const Json& item : original["check"]) {
-    // It is dear, and says nothing of another failure.
-    if (item == linearizable_claim.name && violated != linearizable_claim.name) continue;
+  // Checking the history is slow, and says nothing of another failure.
+  const bool skips_history =
+      violated != linearizable_claim.name &&
+      (plan.is_history_optional || std::ranges::count(plan.named_claims, linearizable_claim.name) > 0);
+  if (skips_history) check.push_back(fmt::format("!{}", linearizable_claim.name));
+  for (const Json& item : original.value("check", Json::array())) {
+    if (skips_history && item == linearizable_claim.name) continue;
     const bool own = item.is_object() && !item.contains("property");
     if (own && item.value("id", "") != violated) continue;
     if (item.is_object() && !own && item["property"] != violated) {

@@ -47,7 +47,9 @@ Json document_of(const scenario::Scenario& scenario, std::uint64_t seed) {
   scenario::JsonValue number = scenario::read_json("seed", fmt::format("{}", seed));
   own.document.root.members.erase("seed");
   own.document.root.members.push_back({"seed", {}, std::move(number)});
-  return scenario::parse_json(formatted(scenario::resolved(own)));
+  Json document = scenario::parse_json(formatted(scenario::resolved(own)));
+  for (const std::string& entry : scenario.plan.implied_checks) document["check"].push_back(entry);
+  return document;
 }
 
 bool has_buggify_points(const sim::Plan& plan) { return plan.system_setup.rare_paths != 0; }
@@ -137,6 +139,7 @@ Json with_one_check(Json document, const std::string& claim) {
   Json kept = Json::array({only});
   for (const Json& item : document.value("check", Json::array()))  // a promoted suspicion may be the violation
     if (item.is_string() && item.get<std::string>().find("suspicion.") <= 1) kept.push_back(item);
+  kept.push_back("!defaults");
   document["check"] = std::move(kept);
   return document;
 }

@@ -59,7 +59,7 @@ Names scope_of_test(const ProgramsPlan& plan) {
                                 plan.records == RecordKind::raft ? "the" : "three"));
   else if (plan.loads_store)
     lines.push_back(fmt::format(
-        R"(not checked: the replies of {}, because none of these servers refers to another; if they form one store, add `"linearizable"` to `check`)",
+        R"(not checked: the replies of {}, because none of these servers refers to another; if they form one store, remove the `!` from `"!linearizable"` in `check`)",
         enumerated(store.nodes)));
   else if (!plan.records)
     lines.emplace_back("not checked: whether data is lost or wrong, unless a job prints an assertion about it");

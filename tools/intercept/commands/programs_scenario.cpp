@@ -166,7 +166,7 @@ Json checks_of_plan(const ProgramsPlan& plan) {
     check.push_back({{"property", "raft"}, {"within", "20s"}});
   else if (plan.records)
     check.push_back(name_of(*plan.records));
-  if (plan.checks_linearizability) check.push_back("linearizable");
+  if (plan.loads_store) check.push_back(plan.checks_linearizability ? "linearizable" : "!linearizable");
   check.push_back({{"property", "programs.answers"}, {"within", plan.is_application() ? "45s" : "20s"}});
   if (is_raft && plan.servers.size() > 1)
     for (const spec::RaftActivitySpec& each : spec::raft_activities) check.push_back(each.property.name);

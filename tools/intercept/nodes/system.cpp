@@ -190,6 +190,10 @@ Parts bind(const SystemSetup& setup) {
   parts.server = [park](NodeId node) { return park->boot(node); };
   parts.added = parts.server;
   parts.phases = {park, &park->coordinator()};
+  // An HTTP client that can only read fetches content that no operation of the history wrote.
+  const Texts& requests = config->options.requests;
+  if (config->options.client != Protocol::http || requests.size() > requests.count("get") + requests.count("sum"))
+    parts.linearizable_if.clear();
   parts.load = [park] { return park->coordinator().load().counts(); };
   parts.confirm_timeout = [park](std::string_view property, const std::string& evidence) {
     if (!property.starts_with("programs.")) return true;  // the rules of state records rest on no guess
@@ -398,7 +402,7 @@ FactMeaning meaning_of_labeled(const Message& fact) {
       .no_load = R"(add a client to "system", such as "drivers": {"load": "COMMAND"})",
       .short_load = R"(let the drivers run for longer, or move a test suite from "drivers" to "suites")",
       .no_checks =
-          R"(let a job print an assertion, add "probes": {"works": "COMMAND"} to "system", or with a "workload" add "linearizable" to "check")"};
+          R"(let a job print an assertion, add "probes": {"works": "COMMAND"} to "system", or add a "workload" that writes and reads)"};
   system.operations = operations();
   system.workloads = workloads();
   system.history = history();

@@ -99,8 +99,8 @@ class CheckedSheet {
 
   void add_unasked(std::size_t i) {
     add(SheetFlaw::unanswered, question(i),
-        fmt::format("the run ends at {} before this question is {}; if a violation ends the run early, remove that "
-                    "property from \"check\"",
+        fmt::format("the run ends at {} before this question is {}; if a violation ends the run early, exclude that "
+                    "property in \"check\"",
                     print_duration(trials_.result().simulated), report(i).asked ? "evaluated" : "asked"));
   }
 

@@ -38,7 +38,8 @@ void BalancingJudge::judge_dispatch(const Step& step, Books& books, const Dispat
   // Whatever the point at which the balancer's counters began anew, each run of picks as long as a period is exact.
   if (!books.exact && step.now >= books.exact_from) weigh(books, step.now);
   judge_weight(step, books, fact, verdicts);
-  if (books.options->balancer.policy == PolicyKind::weighted_round_robin) judge_period(step, books, slot, verdicts);
+  if (books.options->balancer.policy == PolicyKind::weighted_round_robin || verdicts.is_named(Claim::wrr_exact))
+    judge_period(step, books, slot, verdicts);
 }
 
 void BalancingJudge::judge_weight(const Step& step, const Books& books, const Dispatched& fact,
@@ -58,7 +59,8 @@ void BalancingJudge::judge_weight(const Step& step, const Books& books, const Di
                    fact.backend, fact.weight, since / std::chrono::milliseconds(1));
     });
   }
-  if (options.balancer.policy != PolicyKind::bounded_hash || !books.exact) return;
+  const bool has_bound = options.balancer.policy == PolicyKind::bounded_hash || verdicts.is_named(Claim::load_bounded);
+  if (!has_bound || !books.exact) return;
   const bool bounded = within_bound(fact.active, books.active, options.balancer.load_factor,
                                     weight_of(slot) / books.common, books.weights);
   check(verdicts, step, Claim::load_bounded, bounded, [&] {

@@ -90,7 +90,7 @@ void HolderChecker::on_queued(const TableStep& step, const LockQueued& fact) {
   check_no_orphan(step, fact.lock, fact.session, fact.place);
   lock(fact.lock).queue.push_back({fact.session, fact.mode, fact.place});
   step.reach(TableClaim::queued, true);
-  if (options_->deadlock_detection)
+  if (options_->deadlock_detection || step.claims.is_named(step.verdicts, TableClaim::no_deadlock))
     step.check(TableClaim::no_deadlock, !waits_for_itself(fact.session), [&] {
       return cited(step.world, "{} waits for {}, which closes a cycle of waiting clients", fact.session.client,
                    CitedKey{fact.lock});

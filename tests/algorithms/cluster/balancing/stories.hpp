@@ -15,7 +15,7 @@ namespace orrery::balancing::test {
 inline sim::Plan story(const std::string& more, const std::string& system = "", std::uint32_t backends = 4) {
   const std::string text = fmt::format(
       R"({{"name": "story", {}"network": {{"latency": "1ms"}},)"
-      R"( "system": {{"kind": "cluster", "backends": {}{}}}, "check": ["cluster", "!cluster.recovers"]{}}})",
+      R"( "system": {{"kind": "cluster", "backends": {}{}}}, "check": ["!defaults", "cluster", "!cluster.recovers"]{}}})",
       more.find("\"duration\"") == std::string::npos ? R"("duration": "10s", )" : "", backends,
       system.empty() ? "" : ", " + system, more.empty() ? "" : ", " + more);
   const System* const the_system = &cluster::system();

@@ -31,8 +31,8 @@ BAD_INPUT = 2
 INTERRUPTED = 130
 PASSING = {"name": "Passing", "duration": "1s", "system": {"kind": "raft", "nodes": 3},
            "workload": [{"kind": "kv", "clients": 1, "rate": "10/s"}]}
-FAILING = {**PASSING, "name": "Failing", "check": [{"id": "no_leader", "never": "count(leader) > 0"}]}
-PROGRAMS = {"name": "Programs", "duration": "1s", "check": ["programs.runs_on"],
+FAILING = {**PASSING, "name": "Failing", "check": ["!defaults", {"id": "no_leader", "never": "count(leader) > 0"}]}
+PROGRAMS = {"name": "Programs", "duration": "1s", "check": ["!defaults", "programs.runs_on"],
             "system": {"kind": "programs", "nodes": {"n1": "sh -c 'echo up; exec sleep 9'"}}}
 # What Orrery might take for its own, by its name.
 FOREIGN = ("notes.txt", "upload.2024.tmp", "CNAME", ".git/HEAD", "node-logs/mine.log", "_undecided/mine.json",
@@ -388,7 +388,7 @@ class Files(OutputsCase):
     def test_an_interrupted_shrink_blames_no_time_limit(self):
         self.write("late.json", {**PASSING, "duration": "300s",
                                  "faults": [{"id": "crash", "at": "200s", "crash": "n1"}],
-                                 "check": [{"id": "up", "never": "since(crash) > 1s"}]})
+                                 "check": ["!defaults", {"id": "up", "never": "since(crash) > 1s"}]})
         with subprocess.Popen([ORRERY, "shrink", "late.json", "--jobs", "1"], stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True) as run:
             children = pathlib.Path(f"/proc/{run.pid}/task/{run.pid}/children")

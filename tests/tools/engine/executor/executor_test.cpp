@@ -20,7 +20,7 @@ namespace {
 
 std::string planted_text(std::string_view mutant, std::uint32_t runs = 1) {
   return fmt::format(R"({{"name": "Planted", "duration": "200ms", "runs": {}, "mutants": ["planted.{}"],
-                         "system": {{"kind": "planted", "nodes": 2}}, "check": ["planted.is_well"]}})",
+                         "system": {{"kind": "planted", "nodes": 2}}, "check": ["!defaults", "planted.is_well"]}})",
                      runs, mutant);
 }
 

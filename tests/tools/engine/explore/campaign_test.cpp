@@ -18,7 +18,7 @@ namespace {
 /// No message of its runs is late enough to be counted in another term.
 constexpr const char* stale_votes = R"({"name": "cut off", "duration": "1500ms", "system": {"kind": "raft", "nodes": 3},
     "mutants": ["raft.stale_vote_count"], "faults": [{"at": "500ms", "isolate": "leader"}], "explore": {"terms": 2},
-    "check": ["raft.elected_by_quorum", "raft.two_leaders"]})";
+    "check": ["!defaults", "raft.elected_by_quorum", "raft.two_leaders"]})";
 
 struct ExploringCampaign {
   explicit ExploringCampaign(const std::string& scenario) { write_output(file, OutputKind::any, scenario); }

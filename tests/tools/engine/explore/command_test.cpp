@@ -126,7 +126,7 @@ TEST_CASE("figure 8 is found from an empty start" * tier::nightly()) {
 /// Two Raft servers, with these items in "check".
 std::string raft_checking(const std::string& items) {
   return R"({"name": "own", "duration": "3s", "system": {"kind": "raft", "nodes": 2},
-      "faults": [{"id": "down", "at": "1s", "crash": "n1", "for": "1ms"}], "check": [)" +
+      "faults": [{"id": "down", "at": "1s", "crash": "n1", "for": "1ms"}], "check": ["!defaults", )" +
          items + "]}";
 }
 
@@ -275,7 +275,7 @@ TEST_CASE("exploring from the rare states of successive seeds") {
   const Ran ran = orrery({"explore", "-", "--at", "rare", "--time", "1h", "-o", folder.at("found.json")},
                          R"({"name": "cut off", "duration": "2s", "system": {"kind": "raft", "nodes": 3},
       "mutants": ["raft.stale_vote_count"], "faults": [{"at": "500ms", "isolate": "leader"}], "explore": {"terms": 2},
-      "check": ["raft.elected_by_quorum", "raft.two_leaders"]})");
+      "check": ["!defaults", "raft.elected_by_quorum", "raft.two_leaders"]})");
   INFO(ran.out, ran.err);
   CHECK(ran.status == 1);
   CHECK(ran.out.find("where the reachability property raft.two_leaders was first reached") != std::string::npos);

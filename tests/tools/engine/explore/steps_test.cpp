@@ -45,7 +45,7 @@ TEST_CASE("`picks` determines how much unsynced data survives a crash") {
 
 TEST_CASE("a freeze ends active faults and cancels scheduled ones") {
   const std::string faults =
-      R"("duration": "9s", "network": {"latency": "3s", "loss": 1}, "check": ["raft.election_safety"],
+      R"("duration": "9s", "network": {"latency": "3s", "loss": 1}, "check": ["!defaults", "raft.election_safety"],
       "faults": [{"isolate": "n2"}, {"pause": "n1"}, {"disk_stall": "n2"}, {"at": "50ms", "crash": "n1"}])";
   const std::string election = R"({"run": "1s"}, {"assert": "count(leader) == 1 and all.commit_index == 1"})";
   const Ran frozen = run_steps(R"({"at": "10ms", "freeze": true}, )" + election, faults);

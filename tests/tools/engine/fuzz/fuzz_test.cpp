@@ -61,7 +61,7 @@ TEST_CASE_FIXTURE(planted::PlantedFile, "without a mistake nothing is found, and
 TEST_CASE("a campaign that never reaches a required property of the scenario does not say that its seeds pass") {
   const Folder folder;
   const std::string file = folder.write("far.json", R"({"name": "far", "duration": "1s", "system": {"kind": "raft"},
-    "check": [{"id": "far", "sometimes": "n1.term == 99"}]})");
+    "check": ["!defaults", {"id": "far", "sometimes": "n1.term == 99"}]})");
   const Ran ran = tools::orrery({"fuzz", file, "--seeds", "1..3", "--require-sometimes", "--out", file + ".out"});
   CHECK(ran.status == 1);
   CHECK(has(ran.out, "NOT as expected, 3 without a violation"));

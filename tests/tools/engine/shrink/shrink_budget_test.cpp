@@ -113,7 +113,7 @@ TEST_CASE("every operation of a workload that stays counts as an action" * tier:
   const Folder folder;
   const std::string file = folder.write("count.json", R"({"name": "Many operations", "duration": "2s",
     "system": {"kind": "echo", "nodes": 1}, "workload": [{"id": "w", "kind": "words", "clients": 1, "rate": "100/s"}],
-    "check": [{"id": "few", "never": "w.ops.ok >= 30"}]})");
+    "check": ["!defaults", {"id": "few", "never": "w.ops.ok >= 30"}]})");
   const Ran shrunk = orrery({"shrink", file, "-o", folder.at("small.json"), "--jobs", "1", "--time", "4s", "--json"});
   REQUIRE_MESSAGE(shrunk.status == 0, shrunk.out);
   const Json report = Json::parse(shrunk.out);

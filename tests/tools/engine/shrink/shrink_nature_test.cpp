@@ -14,7 +14,7 @@ namespace {
 /// Of the failure of a run of a scenario in Raft.
 Nature nature_in(const std::string& members) {
   const std::string text = R"({"name": "Late", "duration": "20s", "calm": "10s",
-      "check": [{"claim": "raft.progress", "within": "2s"}], )" +
+      "check": ["!defaults", {"claim": "raft.progress", "within": "2s"}], )" +
                            members + "}";
   const sim::Plan plan = scenario::load("late.json", text, catalog()).front();
   NatureObserver observer(plan);

@@ -29,7 +29,7 @@ TEST_CASE("a promotion before fencing needs only a silent primary and no other f
   const Json file = Json::parse(read_file(small).value());
   CHECK_FALSE(file.contains("steps"));
   CHECK(file.at("faults").size() == 1);
-  CHECK(file.at("check") == Json::array({"failover.fenced_before_promotion"}));
+  CHECK(file.at("check") == Json::array({"failover.fenced_before_promotion", "!defaults"}));
   CHECK(file.at("origin").at("scenario") == "scenarios/cluster/failover-chaos.json");
   CHECK(orrery({"run", small}).status == 0);  // it fails as it expects
   CHECK(orrery({"fmt", small, "--check"}).status == 0);
@@ -74,7 +74,7 @@ TEST_CASE("random operations of a workload are written out, and then every seed 
   const std::string lucky = folder.write("lucky.json", R"({
     "name": "A put now and then", "duration": "300ms", "system": {"kind": "sharded-kv"}, "disk": {"sync": "20ms"},
     "workload": [{"kind": "kv", "clients": 1, "rate": "10/s", "reads": 0.8}],
-    "mutants": ["store.ack_before_durable"], "check": ["store.no_acked_write_lost"]})");
+    "mutants": ["store.ack_before_durable"], "check": ["!defaults", "store.no_acked_write_lost"]})");
   const auto failing_seeds = [](const std::string& file) {
     int count = 0;
     for (int seed = 101; seed <= 120; ++seed)
@@ -99,7 +99,7 @@ TEST_CASE("a failure that needs many steps keeps its clock, lists its operations
   const Folder folder;
   const std::string small = folder.at("small.json");
   const std::string busy = folder.write("busy.json", R"({"name": "A holder is cut off", "duration": "10s",
-    "mutants": ["lock.acts_in_jeopardy"], "check": ["lock.belief_exclusion"],
+    "mutants": ["lock.acts_in_jeopardy"], "check": ["!defaults", "lock.belief_exclusion"],
     "system": {"kind": "raft-lock", "nodes": 3, "ttl": "400ms", "renew": "300ms", "grace": "2s"},
     "workload": [{"kind": "locks", "clients": 3, "rate": "100/s"}],
     "faults": [{"every": "1s", "isolate": "1 of clients", "for": "1500ms"}]})");
@@ -127,7 +127,7 @@ TEST_CASE("random changes shorten a run in which several times must change toget
   NEEDS(need::no_sanitizer());
   const Folder folder;
   const std::string file = folder.write("long.json", R"({"name": "A second failover", "duration": "1.1s",
-    "luck": "quiet", "mutants": ["failover.block_ignored"], "check": ["failover.one_per_block_period"],
+    "luck": "quiet", "mutants": ["failover.block_ignored"], "check": ["!defaults", "failover.one_per_block_period"],
     "system": {"kind": "failover", "nodes": 4, "shards": 2, "fencing": "controller", "recovery_block": "3s"},
     "faults": [{"at": "0s", "cut": "primary->monitors", "for": "600ms"}, {"at": "600ms", "replace": "n4"}]})");
   const std::string small = folder.at("small.json");

@@ -55,6 +55,44 @@ class Commands(unittest.TestCase):
         return {case.get("name"): case[0].tag if len(case) else "passed" for case in cases}
 
 
+class CheckedProperties(Commands):
+    def checked(self, **more):
+        result = json.loads(self.orrery("run", self.write({**RAFT, **more}), "--json").stdout)["results"][0]
+        return {each["name"] for each in result["claims"] if each["status"] != "ignored"}
+
+    def violated(self, scenario):
+        return self.result(1, "run", self.write(scenario))["violations"][0]["claim"]
+
+    def test_a_list_adds_to_the_defaults(self):
+        defaults = self.checked()
+        self.assertLessEqual({"raft.log_matching", "linearizable"}, defaults)
+        self.assertEqual(self.checked(check=[]), defaults)
+        self.assertEqual(self.checked(check=[{"id": "own", "always": "n1.term < 99"}]), defaults | {"own"})
+
+    def test_a_name_beats_a_group(self):
+        self.assertEqual(self.checked(check=["!raft", "raft.log_matching"]), {"raft.log_matching", "linearizable"})
+        self.assertEqual(self.checked(check=["!defaults", "raft.log_matching"]), {"raft.log_matching"})
+        self.assertEqual(self.checked() - self.checked(check=["raft", "!raft.log_matching"]), {"raft.log_matching"})
+
+    def test_a_list_is_complete_where_a_violation_is_expected(self):
+        own = {"id": "own", "never": "count(leader) > 0"}
+        self.assertEqual(self.checked(check=[own], expect={"violates": "own"}), {"own"})
+
+    def test_a_history_is_no_default_where_reads_may_be_stale(self):
+        system = {**RAFT["system"], "reads": "local"}
+        self.assertNotIn("linearizable", self.checked(system=system, check=["!raft.answers_are_fresh"]))
+
+    @components
+    def test_a_named_property_is_checked_although_it_is_not_promised(self):
+        lost = "failover.no_acknowledged_write_lost"
+        scenario = {"name": "async", "duration": "30s", "workload": [{"kind": "kv", "clients": 3, "rate": "50/s"}],
+                    "system": {"kind": "failover", "nodes": 3, "replication": "async", "ship_every": "200ms"},
+                    "faults": [{"at": "5450ms", "crash": "primary", "for": "10s"}]}
+        self.assertEqual(self.violated({**scenario, "check": [lost]}), lost)
+        self.result(0, "run", self.write({**scenario, "expect": {"violates": lost}}))
+        self.result(0, "run", self.write({**scenario, "check": ["failover"]}))
+
+
 class BuiltInSystems(Commands):
     def test_a_fault_that_only_some_seeds_have_and_none_fires(self):
         for words in (("fuzz", "--seeds=1..8"), ("run", "--set=seed=1", "--set=runs=8")):
@@ -136,7 +174,8 @@ class BuiltInSystems(Commands):
 
     def test_a_fault_without_effect_is_no_evidence(self):
         scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms"}],
-                    "faults": [*RAFT["faults"], {"id": "idle", "drop": "InstallSnapshot"}], "check": ["linearizable"]}
+                    "faults": [*RAFT["faults"], {"id": "idle", "drop": "InstallSnapshot"}],
+                    "check": ["!defaults", "linearizable"]}
         self.assertEqual(self.open_ids(4, "run", self.write(scenario)),
                          {"evidence.load", "evidence.checks", "fault:idle"})
 
@@ -160,7 +199,7 @@ class BuiltInSystems(Commands):
         def scenario(timeout):
             read = {"id": "read", "at": "2s", "op": "get x", "timeout": timeout}
             return self.write({**RAFT, "workload": [*RAFT["workload"], {"clients": "ann", "ops": [read]}],
-                               "check": [{"id": "unset", "never": "op read == 1"},
+                               "check": ["!defaults", {"id": "unset", "never": "op read == 1"},
                                          {"id": "bounded", "never": "servers[term>500].commit_index > 0"}]})
 
         self.result(0, "run", scenario("1s"))
@@ -216,7 +255,7 @@ class UnmodifiedBinaries(Commands):
     @components
     def test_a_template_s_faults_need_no_leader(self):
         scenario = json.loads((self.directory / "misspelled-field.json").read_text())
-        scenario["check"] = ["ring"]
+        scenario["check"] = ["!defaults", "ring"]
         scenario["faults"] += [{"id": name, "chance": 1, "every": "300ms", "pause": name, "for": "10ms"}
                                for name in ("leader", "holder")]
         done = self.orrery("fuzz", self.write(scenario), "--seeds=1")
@@ -234,7 +273,7 @@ def generated(kind, draw):
     return {"name": kind, "strict": True, "seed": 1, "runs": 8, "duration": "3s", "recovery": "1s", "budget": "none",
             "generate": ["system", "network", "disk", "workload"], "system": {"kind": kind},
             "faults": [pause("plain"), {"pick": [pause("first"), pause("second")]}, pause("maybe", chance=0.7)],
-            "check": [{"id": "someone", "always": "count(servers) >= 0"},
+            "check": ["!defaults", {"id": "someone", "always": "count(servers) >= 0"},
                       {"id": "paused", "sometimes": "fault plain started"}]}
 
 
@@ -258,7 +297,7 @@ def broken_versions(scenario):
                 del fault["at"]
             yield way, f"fault:{name}", own
     yield "it is never reached", "property:paused", {
-        **scenario, "check": [scenario["check"][0], {"id": "paused", "sometimes": "count(servers) > 1000"}]}
+        **scenario, "check": [*scenario["check"][:2], {"id": "paused", "sometimes": "count(servers) > 1000"}]}
 
 
 class GeneratedScenarios(Commands):

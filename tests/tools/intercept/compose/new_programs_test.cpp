@@ -82,7 +82,7 @@ TEST_CASE("only properties that can hold are declared") {
   CHECK_FALSE(has(one["faults"].dump(), "crash"));  // by default, Redis is not durable
   CHECK(has(made({"n1=redis-server --appendonly yes --appendfsync always"})["faults"].dump(), "crash"));
   // Three that know nothing of each other are three stores.
-  CHECK(made({"n1..n3=redis-server"})["check"] == Json{"programs", answers});
+  CHECK(made({"n1..n3=redis-server"})["check"] == Json{"programs", "!linearizable", answers});
   const Json replicated =
       made({"r1=redis-server --port 7000", "r2..r3=redis-server --port 7000 --replicaof {ip:r1} 7000"});
   CHECK(replicated["check"] == Json{"programs", "linearizable", answers});

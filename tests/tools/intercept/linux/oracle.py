@@ -103,7 +103,7 @@ def run_scenario(orrery: str, scenario: Mapping[str, Any], directory: pathlib.Pa
 def run_as_node(orrery: str, command: str, directory: pathlib.Path, seconds: float = TIME_LIMIT,
                 duration: str = "10m") -> Output:
     # The exit of the command violates programs.runs_on, which ends the run.
-    scenario = {"orrery": 1, "name": "one node", "duration": duration, "check": ["programs.runs_on"],
+    scenario = {"orrery": 1, "name": "one node", "duration": duration, "check": ["!defaults", "programs.runs_on"],
                 "system": {"kind": "programs", "nodes": {"n1": command}}}
     run = run_scenario(orrery, scenario, directory, seconds, {"PATH": SYSTEM_PATH})
     ended_normally = run.status in (0, 1) and run.result["outcome"] in ("pass", "violation")

@@ -85,7 +85,7 @@ def check_orrery(case: Case) -> None:
     needs.seccomp(ORRERY)
     needs.mounts(ORRERY)
     scenario = {"orrery": 1, "name": "two hosts", "duration": "60s", "faults": faults_of(case),
-                "check": ["programs.runs_on"],
+                "check": ["!defaults", "programs.runs_on"],
                 "system": {"kind": "programs", "nodes": {"s": f"exec {PEERS} server {case.state}"},
                            "drivers": {"c": f"{PEERS} client {case.action}"}}}
     run = oracle.run_scenario(ORRERY, scenario, oracle.DATA)

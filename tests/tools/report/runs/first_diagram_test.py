@@ -261,7 +261,7 @@ class RunsOfVariableLength(DiagramTest):
                 file.write_text(json.dumps({
                     "name": "No recovery", "duration": {"max": "3s", **length}, "recovery": "2s",
                     "system": {"kind": "raft", "nodes": 3},
-                    "check": [{"id": "high_term", "eventually": "n1.term > 99", "within": "2s"}]}))
+                    "check": ["!defaults", {"id": "high_term", "eventually": "n1.term > 99", "within": "2s"}]}))
                 self.assertIn("n1.term is 1", self.slides(file, "--view", "timeline"))
 
 

@@ -31,7 +31,7 @@ class RunFilesTest(unittest.TestCase):
         self.log = self.directory / "run.log"
 
     def write_scenario(self, command, duration="1s", **system):
-        scenario = {"orrery": 1, "name": "test", "duration": duration, "check": ["programs.runs_on"],
+        scenario = {"orrery": 1, "name": "test", "duration": duration, "check": ["!defaults", "programs.runs_on"],
                     "system": {"kind": "programs", "nodes": {"n1": command}, **system}}
         (self.directory / "test.json").write_text(json.dumps(scenario))
 

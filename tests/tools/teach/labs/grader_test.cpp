@@ -89,7 +89,8 @@ TEST_CASE("grader: the grade is independent of jobs and directory, and the diges
                   "--stage", "1",     "--no-shrink",           "--json"};
   const auto digest_in = [](const Ran& ran) { return Json::parse(ran.out).at("submissions").at(0).at("tests"); };
   CHECK(digest_in(orrery(own)) == first.at("tests"));
-  course.folder.write("ann/tests/1-election.json", R"({"extends": "_raft.json", "name": "easy", "check": ["lab"]})");
+  course.folder.write("ann/tests/1-election.json",
+                      R"({"extends": "_raft.json", "name": "easy", "check": ["!defaults", "lab"]})");
   const Ran easy = orrery(own);
   CHECK(easy.status == 0);
   CHECK(digest_in(easy) != first.at("tests"));

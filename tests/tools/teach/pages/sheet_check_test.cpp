@@ -33,7 +33,7 @@ bool has(const std::string& text, std::string_view part) { return text.find(part
 /// The leader of three is cut off at 1 s. `patch` is laid over that.
 std::string exercise(const std::string& patch) {
   Json file = Json::parse(R"json({"name": "A cut", "duration": "3s", "system": {"kind": "raft", "nodes": 3},
-    "network": {"latency": "1ms..3ms"}, "check": [], "budget": "none",
+    "network": {"latency": "1ms..3ms"}, "check": ["!defaults"], "budget": "none",
     "faults": [{"id": "cut", "at": "1s", "isolate": "leader", "as": "old"}],
     "ask": [{"when": "fault cut started", "judge": "2s", "question": "Does it still lead a second later?",
              "options": [{"text": "it goes on", "if": "old is leader"}, {"text": "it resigns", "if": "not old is leader"}]}]})json");
