@@ -69,7 +69,7 @@ jobs:
       - name: Build, test and save the image
         run: |
           docker build -t orrery:latest -f tools/cluster/Dockerfile build-image
-          docker run --rm orrery:latest fuzz /scenarios/raft/chaos.json --seeds 1..10 --out /out
+          docker run --rm orrery:latest fuzz /scenarios/raft/chaos.json --seeds 1..300 --out /out
           docker save orrery:latest | gzip > orrery_image_amd64.tar.gz
       - uses: actions/upload-artifact@v7
         with:

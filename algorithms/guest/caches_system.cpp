@@ -107,8 +107,8 @@ bool is_cache(const FaceBox& face) { return face.get<CacheFace>() != nullptr; }
   system.bundles = {std::move(bundle)};
   for (OperationSpec& spec : kv::operations())
     if (spec.name == "get" || spec.name == "put") system.operations.push_back(std::move(spec));
-  system.operations.push_back(
-      {"unlist", "unlist CACHE", "removes a cache from the client's server list", parse_unlist});
+  system.operations.push_back(change_operation<Unlist>(
+      {"unlist", "unlist CACHE", "removes a cache from the client's server list", parse_unlist}));
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate_cached}};
   system.workloads.front().ignores = "timeout";
   system.measures = {

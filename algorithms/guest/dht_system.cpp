@@ -143,9 +143,10 @@ Message parse_leave(std::span<const std::string_view> arguments) {
        "opendht.stored_elsewhere", "an application that does not wait for put()'s callback"}};
   for (OperationSpec& spec : kv::operations())
     if (spec.name == "get" || spec.name == "put") system.operations.push_back(std::move(spec));
-  system.operations.push_back(
+  system.operations.push_back(change_operation<LeaveDht>(
       {"leave", "leave", "makes the peer that receives this operation leave the hash table, by calling shutdown()",
-       parse_leave});
+       parse_leave},
+      0));
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate_dht}};
   system.result_text = kv::result_text;
   system.default_nodes = 8;

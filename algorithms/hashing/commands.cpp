@@ -76,9 +76,9 @@ WorkloadSpec membership_workload() {
 }
 
 std::vector<OperationSpec> operations() {
-  return {{"join", "join NODE", "adds a node to the members", parse_named<Join>},
-          {"leave", "leave NODE", "removes a member", parse_named<Leave>},
-          {"weight", "weight NODE WEIGHT", "changes a member's weight", parse_reweigh}};
+  return {change_operation<Join>({"join", "join NODE", "adds a node to the members", parse_named<Join>}),
+          change_operation<Leave>({"leave", "leave NODE", "removes a member", parse_named<Leave>}),
+          change_operation<Reweigh>({"weight", "weight NODE WEIGHT", "changes a member's weight", parse_reweigh})};
 }
 
 std::vector<const Type*> command_types() { return {&type_of<Join>(), &type_of<Leave>(), &type_of<Reweigh>()}; }

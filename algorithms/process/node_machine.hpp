@@ -91,6 +91,10 @@ class NodeMachine {
   virtual void begin_fault(const MachineFault& /*fault*/) {}
   /// The fault that began with this key is over.
   virtual void end_fault(std::uint64_t /*key*/) {}
+  /// Whether a fault with this key has ever met a file, a write, a sync or a read.
+  [[nodiscard]] virtual bool has_applied_disk_fault(std::uint64_t /*key*/) const { return true; }
+  /// Whether the DNS or TCP fault with this key has met a lookup or a connection.
+  [[nodiscard]] virtual bool has_applied_fault(std::uint64_t /*key*/) const { return true; }
   /// Whether it counts against the fault budget although its node is up.
   [[nodiscard]] virtual bool is_impaired() const { return is_terminated(); }
   /// Whether its program has become ready since it last started.

@@ -28,6 +28,7 @@ struct Obligation {
   Doubt doubt{};
   bool can_dismiss = false;  ///< by the name of its doubt
   std::string cause{};       ///< the ID of an obligation that explains this one if it is open too; may be empty
+  bool needs_batch = false;  ///< only several runs together owe it, so a replay of one seed does not show its doubt
 };
 
 /// All text is valid UTF-8.

@@ -128,12 +128,31 @@ class OperationError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
+/// What an operation means for the evidence of a run.
+enum class OperationRole : std::uint8_t {
+  request,
+  change,  ///< it changes the members or the leader, so its success is evidence like a fault
+  hold,    ///< it keeps something for a while, so it has succeeded as long as it has not failed
+};
 struct OperationSpec {
   std::string name;
   std::string usage;  ///< `put KEY VALUE`
   std::string about;
   Message (*parse)(std::span<const std::string_view> arguments);
+  OperationRole role = OperationRole::request;
+  const Type* command = nullptr;     ///< the type that `parse` returns; a request need not say
+  std::uint32_t node_arguments = 0;  ///< how many of its first arguments are names of nodes, which the loader checks
 };
+/// For OperationSpec::node_arguments.
+inline constexpr std::uint32_t all_arguments = ~std::uint32_t{0};
+/// Declares that `spec`, whose commands are of this type, changes the members or the leader.
+template <class Command>
+[[nodiscard]] OperationSpec change_operation(OperationSpec spec, std::uint32_t node_arguments = 1) {
+  spec.role = OperationRole::change;
+  spec.command = &type_of<Command>();
+  spec.node_arguments = node_arguments;
+  return spec;
+}
 
 /// What a workload of a scenario asks for, in the words of the format.
 struct WorkloadShape {
@@ -371,6 +390,12 @@ struct System {
   std::vector<std::string> main_claims{};
   /// The three to five statistics that reports lead with. Empty: those of service_measures().
   std::vector<std::string> main_measures{};
+
+  [[nodiscard]] OperationRole role_of(const Message& command) const {
+    for (const OperationSpec& each : operations)
+      if (each.command != nullptr && each.command->id == command.type().id) return each.role;
+    return OperationRole::request;
+  }
 };
 
 /// Which mutants are on; `M` is an enum in the order of System::mutants, with at most `most` of them. Free when off:

@@ -7,6 +7,42 @@
 #include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
+namespace {
+
+bool is_change(const World& world, const OperationRecord& operation) {
+  return world.setup().system->role_of(operation.command) == OperationRole::change;
+}
+
+bool may_make_changes(const Plan& plan) {
+  return std::ranges::any_of(plan.system->operations, [&](const OperationSpec& spec) {
+    const auto draws_it = [&](const StreamSetup& each) {
+      return std::ranges::count(each.spec->operations, spec.name) > 0;
+    };
+    return spec.role == OperationRole::change && (!plan.scripts.empty() || std::ranges::any_of(plan.streams, draws_it));
+  });
+}
+
+/// Whether another operation ended after a successful change began. If there are only changes, they are the load.
+bool change_met_load(const World& world) {
+  std::optional<Duration> first_change;
+  std::optional<Duration> end_of_load;
+  for (std::size_t i = 0; i < world.history().size(); ++i) {
+    const OperationRecord& each = world.history()[i];
+    if (!is_change(world, each))
+      end_of_load = std::max(end_of_load.value_or(Duration(0)), each.done ? each.finished : Duration::max());
+    else if (each.outcome == Outcome::ok && !first_change)
+      first_change = each.invoked;
+  }
+  return first_change && end_of_load.value_or(Duration::max()) >= *first_change;
+}
+
+std::uint64_t open_operations(const World& world) {
+  std::uint64_t open = 0;
+  for (const NodeId client : world.setup().system_setup.clients) open += world.node(client).outstanding.size();
+  return open;
+}
+
+}  // namespace
 
 std::uint64_t checks_so_far(const World& world, const WrittenClaims& written) {
   const std::vector<std::string>& generic = world.setup().system->generic_claims;
@@ -25,25 +61,41 @@ LoadCounts load_so_far(const World& world) {
 
 void Exposure::begin(const Faults& faults) {
   readings_.assign(faults.actions().size(), {});
-  note(faults, 0, [] { return 0; });
+  awaits_change_ = may_make_changes(faults.plan());
+  note(faults, 0, 0, [] { return 0; });
+}
+
+void Exposure::note_operation(const World& world, const WrittenClaims& written) {
+  if (world.history().empty() || !is_change(world, world.history().back())) return;
+  checks_before_change_ = checks_so_far(world, written);
+  awaits_change_ = false;
+}
+
+std::uint64_t Exposure::changes_made(const World& world) const {
+  std::uint64_t made = 0;
+  for (std::size_t i = 0; checks_before_change_ && i < world.history().size(); ++i)
+    made += world.history()[i].outcome == Outcome::ok && is_change(world, world.history()[i]) ? 1U : 0U;
+  return made;
 }
 
 void Exposure::note_change(const World& world, const Faults& faults, const WrittenClaims& written) {
-  note(faults, load_so_far(world).attempted, [&] { return checks_so_far(world, written); });
+  note(faults, load_so_far(world).attempted, open_operations(world), [&] { return checks_so_far(world, written); });
 }
 
-void Exposure::note(const Faults& faults, std::uint64_t attempts, const std::function<std::uint64_t()>& checks) {
+void Exposure::note(const Faults& faults, std::uint64_t attempts, std::uint64_t open,
+                    const std::function<std::uint64_t()>& checks) {
   seen_ = faults.tally();
   for (std::size_t i = 0; i < readings_.size(); ++i) {
     Readings& own = readings_[i];
     const Action& action = faults.plan().faults[i];
-    if (faults.actions()[i].fired == 0 || fault_kind(action.verb).is(FaultKind::benign)) continue;
+    if (faults.actions()[i].fired == 0 || !counts_as_fault(action)) continue;
     const bool has_started = std::exchange(own.fired, faults.actions()[i].fired) < faults.actions()[i].fired;
     if (!own.checks_before) own.checks_before = checks();
-    if (attempts == 0 && faults.state().faults.at(action.id).active == 0)
+    if (attempts == 0 && faults.state().faults.at(action.id).active == 0 &&
+        !fault_kind(action.verb).is(FaultKind::persists))
       own.attempts_before.reset();
     else if (has_started && !own.attempts_before)
-      own.attempts_before = attempts;
+      own.attempts_before = attempts - open;
   }
 }
 
@@ -51,20 +103,21 @@ std::optional<std::uint64_t> Exposure::earliest(std::optional<std::uint64_t> Rea
                                                 const Faults& faults) const {
   std::optional<std::uint64_t> least;
   for (std::size_t i = 0; i < readings_.size(); ++i)
-    if (const std::optional<std::uint64_t>& own = readings_[i].*reading; own && faults.fired(world, i) > 0)
+    if (const std::optional<std::uint64_t>& own = readings_[i].*reading; own && faults.had_effect(world, i))
       least = std::min(*own, least.value_or(*own));
   return least;
 }
 
 bool Exposure::has_met_load(const World& world, const Faults& faults) const {
   const std::optional<std::uint64_t> before = earliest(&Readings::attempts_before, world, faults);
-  return before && load_so_far(world).attempted > *before;
+  return (before && load_so_far(world).attempted > *before) || (checks_before_change_ && change_met_load(world));
 }
 
 std::uint64_t Exposure::checks_after_fault(const World& world, const Faults& faults,
                                            const WrittenClaims& written) const {
   const std::uint64_t checks = checks_so_far(world, written);  // a checker that gives up takes its count back
-  return checks - std::min(checks, earliest(&Readings::checks_before, world, faults).value_or(checks));
+  const std::uint64_t before_change = changes_made(world) > 0 ? checks_before_change_.value_or(checks) : checks;
+  return checks - std::min({checks, before_change, earliest(&Readings::checks_before, world, faults).value_or(checks)});
 }
 
 }  // namespace orrery::sim

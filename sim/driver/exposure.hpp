@@ -1,5 +1,6 @@
 // Exposure notes how faults, load and checks overlap in a run, which is the evidence for a pass. It reads the world's
-// counters only when a period with faults begins or ends. A component of the fault injector.
+// counters only when a period with faults begins or ends. An operation that has changed the members or the leader
+// counts like a fault.
 #pragma once
 
 #include <cstdint>
@@ -27,6 +28,14 @@ class Exposure {
   /// Call instead of follow() for the faults that start before any node boots.
   void begin(const Faults& faults);
 
+  /// Call after every event.
+  void after(const World& world, const Director::Happening& happening, const WrittenClaims& written) {
+    if (awaits_change_ && happening.event != nullptr && happening.event->kind == EventKind::arrival)
+      note_operation(world, written);
+  }
+
+  /// How many operations have succeeded that change the members or the leader.
+  [[nodiscard]] std::uint64_t changes_made(const World& world) const;
   /// Whether a fault with an effect was in force at some time between the first operation and the last.
   [[nodiscard]] bool has_met_load(const World& world, const Faults& faults) const;
   /// The part of checks_so_far() that came after the start of the first fault with an effect.
@@ -38,16 +47,22 @@ class Exposure {
   struct Readings {
     std::uint64_t fired = 0;
     std::optional<std::uint64_t> checks_before;    ///< its first start
-    std::optional<std::uint64_t> attempts_before;  ///< its first start that was not over before the load began
+    std::optional<std::uint64_t>
+        attempts_before;  ///< the operations that were over at its first start that the load met
   };
 
   void note_change(const World& world, const Faults& faults, const WrittenClaims& written);
-  /// `checks` is called only when a fault has started for the first time.
-  void note(const Faults& faults, std::uint64_t attempts, const std::function<std::uint64_t()>& checks);
+  void note_operation(const World& world, const WrittenClaims& written);
+  /// `open`: how many of the attempts are in progress. `checks` is called only when a fault has started for the first
+  /// time.
+  void note(const Faults& faults, std::uint64_t attempts, std::uint64_t open,
+            const std::function<std::uint64_t()>& checks);
   [[nodiscard]] std::optional<std::uint64_t> earliest(std::optional<std::uint64_t> Readings::*reading,
                                                       const World& world, const Faults& faults) const;
 
   Faults::Tally seen_;
+  bool awaits_change_ = false;  // the plan may change the members or the leader, and has not begun to
+  std::optional<std::uint64_t> checks_before_change_;  // when the first such operation began
   std::vector<Readings> readings_;  // in the order of Plan::faults
 };
 

@@ -102,6 +102,7 @@ bool ScenarioDriver::roles_may_differ(const World& world, const Happening& happe
 
 void ScenarioDriver::after(World& world, const Happening& happening) {
   faults_.record_event(world, happening);
+  exposure_.after(world, happening, written_);
   // A condition begins to be watched only in act(), so until then roles need not be followed.
   if (only_faults_ && watched_ == nullptr && !faults_.is_watching())
     held_is_stale_ = true;

@@ -57,7 +57,10 @@ Duration longest_duration(const Plan& plan, const FaultTriggers& triggers, const
 }  // namespace
 
 ActiveFaults::ActiveFaults(std::shared_ptr<const Plan> plan)
-    : plan_(std::move(plan)), crashes_(plan_->nodes.size()), messages_hit_(plan_->faults.size()) {}
+    : plan_(std::move(plan)),
+      crashes_(plan_->nodes.size()),
+      messages_hit_(plan_->faults.size()),
+      impacts_(plan_->faults.size()) {}
 
 FaultInstance* ActiveFaults::find(std::uint32_t number) {
   const auto found = instances_.find(number);
@@ -133,6 +136,7 @@ void ActiveFaults::record_start(const FaultContext& context, const FaultInstance
   RunState& run = context.run;
   bool divides_outages = !fault_kind(action.verb).is(FaultKind::benign);
   if (divides_outages) ++tally_.started;
+  if (fault_kind(action.verb).is(FaultKind::stresses)) ++tally_.others;
   if (!action.as.empty()) std::ranges::sort(run.bound[action.as] = instance.targets.nodes);
   RunState::FaultState& fault = run.faults[action.id];
   if (!fault.started) {
@@ -158,6 +162,7 @@ void ActiveFaults::begin_unit(const FaultContext& context, FaultInstance& instan
   const Action& action = action_of(instance);
   const bool is_instant = !action.lasts();
   if (is_instant) look_for_effect(context, instance, unit);
+  impacts_.on_start(injection(context, instance, unit));
   start_effect(injection(context, instance, unit));
   instance.states[unit] = is_instant ? Unit::ended : Unit::active;
   permanent_began_ = permanent_began_ || !is_temporary(*plan_, action);
@@ -228,6 +233,7 @@ void ActiveFaults::end_unit(const FaultContext& context, FaultInstance& instance
   const Unit before = std::exchange(instance.states[unit], Unit::ended);
   if (before == Unit::ended) return;
   if (before == Unit::active) {
+    impacts_.on_end(injection(context, instance, unit));
     end_effect(injection(context, instance, unit));
     restore_overridden(context, instance, unit);
   }
@@ -254,6 +260,7 @@ void ActiveFaults::count_ended_unit(const FaultContext& context, FaultInstance& 
   const Action& action = action_of(instance);
   end_conditions_.remove(instance.number);
   if (!fault_kind(action.verb).is(FaultKind::benign)) ++tally_.ended;
+  if (fault_kind(action.verb).is(FaultKind::stresses)) ++tally_.others;
   RunState::FaultState& fault = context.run.faults[action.id];
   --fault.active;
   fault.ended = true;

@@ -13,6 +13,7 @@
 
 #include "sim/faults/budget.hpp"
 #include "sim/faults/fault_effects.hpp"
+#include "sim/faults/fault_impacts.hpp"
 #include "sim/faults/fault_instance.hpp"
 #include "sim/faults/fault_triggers.hpp"
 #include "sim/plan/plan.hpp"
@@ -33,10 +34,11 @@ struct FaultContext {
 
 class ActiveFaults {
  public:
-  /// Counts the faults that break something.
+  /// Counts the faults that break something, and the starts and ends of those that only count as such.
   struct Tally {
     std::uint32_t started = 0;
     std::uint32_t ended = 0;
+    std::uint32_t others = 0;
     bool operator==(const Tally&) const = default;
   };
 
@@ -62,6 +64,7 @@ class ActiveFaults {
   /// How many instances there are. Those that are over count until tidy().
   [[nodiscard]] std::size_t size() const { return instances_.size(); }
   [[nodiscard]] Tally tally() const { return tally_; }
+  [[nodiscard]] const FaultImpacts& impacts() const { return impacts_; }
   [[nodiscard]] bool any_in_force(const World& world) const;
   [[nodiscard]] bool any_temporary_in_force(const World& world) const;
   /// Whether a permanent fault has begun since the last call.
@@ -93,6 +96,7 @@ class ActiveFaults {
   Watchlist end_conditions_;                 // by the number of an instance
   std::vector<std::uint32_t> crashes_;       // by node: how many faults keep it down
   std::vector<std::uint64_t> messages_hit_;  // by action, not counting its active rules
+  FaultImpacts impacts_;
   Tally tally_;
   bool has_rolled_ = false;  // a rolling action has started
   bool permanent_began_ = false;

@@ -64,7 +64,7 @@ void resume_thread(const Injection& fault) { remove_trap(fault.world, fault.inst
 void block_links(const Injection& fault, std::vector<Link> links) {
   LinkChange change;
   change.cut = true;
-  handle_of(fault) = fault.world.change_network().lay(std::move(links), change);
+  handle_of(fault) = fault.world.change_network().lay(std::move(links), change, fault.instance.action);
 }
 
 void cut_links(const Injection& fault) { block_links(fault, fault.instance.targets.links); }
@@ -80,7 +80,8 @@ void isolate_node(const Injection& fault) {
 }
 
 void degrade_links(const Injection& fault) {
-  handle_of(fault) = fault.world.change_network().lay(fault.instance.targets.links, fault.action.change);
+  handle_of(fault) =
+      fault.world.change_network().lay(fault.instance.targets.links, fault.action.change, fault.instance.action);
 }
 
 void restore_links(const Injection& fault) { fault.world.change_network().lift(handle_of(fault)); }

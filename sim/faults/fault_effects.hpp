@@ -33,7 +33,7 @@ void prepare_effect(const Injection& fault);
 void start_effect(const Injection& fault);
 /// REQUIRES: the unit has started.
 void end_effect(const Injection& fault);
-/// Whether the unit changes anything. REQUIRES: it is active, or, for a kind without an end, about to start.
+/// Whether the unit can change anything. REQUIRES: it is active, or, for a kind without an end, about to start.
 [[nodiscard]] bool has_effect(const Injection& fault);
 
 }  // namespace orrery::sim

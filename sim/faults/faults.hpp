@@ -3,7 +3,7 @@
 //   when it fires    FaultTriggers, and SyscallTraps if it then waits for a system call
 //   whom it hits     TargetSelector
 //   what it does     fault_effects.hpp
-//   how it ends      ActiveFaults
+//   how it ends      ActiveFaults, whose FaultImpacts say whether it has changed anything
 //
 // Faults connects them, keeps the RunState that conditions read, and tells the world when liveness deadlines run. An
 // action may begin a script of operations, so scripts are kept here too. ScenarioDriver (scenario_driver.hpp) calls it.
@@ -69,8 +69,12 @@ class Faults {
   [[nodiscard]] const MeasureRecorder& meter() const { return *state_.meter; }
   /// In the order of Plan::faults.
   [[nodiscard]] const std::vector<ActionState>& actions() const { return triggers_.actions(); }
-  /// How often an action had an effect. For a fault of messages, that is the number of messages that it hit.
+  /// How often an action hit a target that was up. For a fault of messages, that is the number of messages that it hit.
   [[nodiscard]] std::uint64_t fired(const World& world, std::size_t action) const;
+  /// Whether it fired, and changed what happened to a message, a write, or a node that takes part.
+  [[nodiscard]] bool had_effect(const World& world, std::size_t action) const {
+    return fired(world, action) > 0 && active_.impacts().has_impact(world, *plan_, action);
+  }
   [[nodiscard]] Tally tally() const { return active_.tally(); }
   /// How many occurrences of actions have started and not ended.
   [[nodiscard]] std::size_t in_force() const { return active_.size(); }

@@ -3,6 +3,7 @@ sim_faults_sources = files(
   'active_faults.cpp',
   'budget.cpp',
   'fault_effects.cpp',
+  'fault_impacts.cpp',
   'fault_notes.cpp',
   'fault_targets.cpp',
   'fault_triggers.cpp',

@@ -143,6 +143,8 @@ struct Action {
   [[nodiscard]] bool lasts() const;
   /// Whether each node waits until the one before it is ready again.
   [[nodiscard]] bool is_rolling() const { return machine && machine->rolling; }
+  /// Whether a seed may leave it out.
+  [[nodiscard]] bool is_optional() const { return chance && *chance < billion; }
   /// Whether it says itself how long it lasts.
   [[nodiscard]] bool has_end() const { return lasting || until_time || until; }
 };
@@ -167,7 +169,7 @@ struct ScriptedOperation {
   std::optional<Spread> at;
   std::optional<Condition> when;
   std::optional<Spread> after;
-  std::string expect;  ///< `ok 1`, `fail | unknown`; empty: anything
+  std::string expect;  ///< `ok 1`, `fail | unknown`; empty: it has to succeed
 };
 struct Script {
   std::string workload;

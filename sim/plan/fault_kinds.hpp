@@ -1,8 +1,8 @@
 // The table of fault kinds. The loader, the schema, the reference manual, the fault injector and the shrinker all read
 // it. Code that treats several kinds alike asks for a trait.
 //
-// A new kind needs an enumerator of Verb in action.hpp, a row in fault_kinds.cpp, and its start and end in
-// sim/faults/fault_effects.cpp. The build fails until all three exist.
+// A new kind needs an enumerator of Verb in action.hpp, a row in fault_kinds.cpp, its start and end in
+// sim/faults/fault_effects.cpp, and its sign in fault_impacts.cpp there. The build fails until all four exist.
 #pragma once
 
 #include <cstdint>
@@ -40,6 +40,8 @@ struct FaultKind {
     kept_as_step = 1U << 8U,    ///< no order of events has the same effect, so the shrinker makes it a step
     stops_node = 1U << 9U,      ///< its nodes do nothing while it lasts
     isolates_node = 1U << 10U,  ///< it blocks the links of its nodes, in the action's `direction`
+    stresses = 1U << 11U,       ///< it is benign, but evidence for a pass like a fault
+    persists = 1U << 12U,       ///< it is instant, but operations that begin later still meet what it did
   };
 
   Verb verb{};
@@ -60,5 +62,13 @@ struct FaultKind {
 [[nodiscard]] const FaultKind& fault_kind(Verb verb);
 /// Returns null if no verb has this name.
 [[nodiscard]] const FaultKind* find_fault_kind(std::string_view name);
+
+[[nodiscard]] inline bool breaks_something(const Action& action) {
+  return !fault_kind(action.verb).is(FaultKind::benign);
+}
+/// Whether the action is evidence for a pass, if it has an effect.
+[[nodiscard]] inline bool counts_as_fault(const Action& action) {
+  return breaks_something(action) || fault_kind(action.verb).is(FaultKind::stresses);
+}
 
 }  // namespace orrery::sim

@@ -13,65 +13,64 @@
 namespace orrery::sim {
 namespace {
 
-class FaultObligations {
- public:
-  explicit FaultObligations(ObligationCollector& run) : run_(run) {}
+/// Systems do not declare their call sites, so only a run can reveal a misspelled one.
+bool is_unused_pin(const ObligationCollector& run, const Action& action) {
+  if (action.verb != Verb::pin) return false;
+  const auto node = std::ranges::find(run.plan.nodes, action.pin.node, &NodeSetup::name) - run.plan.nodes.begin();
+  return run.world.has_unused_pin({static_cast<std::uint32_t>(node)}, Site(action.pin.site));
+}
 
-  void list() {
-    for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
-      const Action& action = plan_.faults[i];
-      FaultReport fault = result_.faults[i];
-      if (is_unused_pin(action)) {
-        fault.fired = 0;
-        std::string warning = fmt::format(R"(a pin of "{}.{}" had no effect: the node never made that random choice)",
-                                          action.pin.node, action.pin.site);
-        if (!contains(result_.remarks.warnings, warning)) result_.remarks.warnings.push_back(std::move(warning));
-      }
-      if (!action.is_step || breaks_something(action)) list_fault(action, fault, faults_.actions()[i]);
-    }
-  }
+bool lacked_target(const Faults::ActionState& state) {
+  return !state.had_target && (state.skipped > 0 || state.waiting);
+}
 
- private:
-  /// Systems do not declare their call sites, so only a run can reveal a misspelled one.
-  [[nodiscard]] bool is_unused_pin(const Action& action) const {
-    if (action.verb != Verb::pin) return false;
-    const auto node = std::ranges::find(plan_.nodes, action.pin.node, &NodeSetup::name) - plan_.nodes.begin();
-    return world_.has_unused_pin({static_cast<std::uint32_t>(node)}, Site(action.pin.site));
-  }
+/// The reason and the remedy. Of the reasons that a campaign cannot replay it shows the first in alphabetical order, so
+/// it blames the chance only if no run had the fault.
+std::pair<std::string, std::string_view> explain_unmet_fault(const ObligationCollector& run, std::size_t index) {
+  const Action& action = run.plan.faults[index];
+  const Faults::ActionState& state = faults_of(run.world).actions()[index];
+  if (!state.in_run) return {R"(was left out by its "chance")", R"(run more seeds, or raise its "chance")"};
+  if (is_unused_pin(run, action)) return {"had no effect: the node never made that random choice", "correct its name"};
+  if (state.fired > 0)
+    return {fmt::format("had no effect: {}",
+                        why_no_effect(run.world, run.plan, action, run.result.faults[index].fired > 0)),
+            "change its target, its time or its parameters"};
+  const std::string_view remedy = action.chance ? R"(run more seeds, or change its time, its target or "budget")" : "";
+  if (lacked_target(state)) return {"never fired: it never had a target", remedy};
+  return {state.skipped > 0 ? R"(never fired: it exceeded "budget")" : "never fired", remedy};
+}
 
-  /// A single run need not fire a fault that its seed might as well have left out.
-  [[nodiscard]] bool is_owed(const Action& action) const {
-    return !action.chance || plan_.has_other_runs() || *action.chance == billion;
-  }
-
-  void list_fault(const Action& action, const FaultReport& fault, const Faults::ActionState& state) {
-    std::string id = obligation_id(topics::fault, fault.id);
-    const bool lacked_target = !state.had_target && (fault.skipped > 0 || state.waiting);
-    const std::string_view why = !state.in_run                                       ? R"(: its "chance" left it out)"
-                                 : lacked_target                                     ? ": it never had a target"
-                                 : state.without_effect > 0 || is_unused_pin(action) ? ": it had no effect"
-                                 : fault.skipped > 0                                 ? R"(: it exceeded "budget")"
-                                                                                     : "";
-    std::string reason = fmt::format(R"(the fault "{}" never fired{})", fault.id, why);
-    if (!state.in_run || plan_.is_minimized || !is_owed(action))
-      return list_.waive(std::move(id), fault.fired, std::move(reason));
-    Obligation& own = list_.count(std::move(id), fault.fired, doubts::fault, std::move(reason),
-                                  action.chance ? R"(run more seeds, or change its time, its target or "budget")" : "");
-    own.cause =
-        run_.first_open({state.had_target ? "" : run_.first_open_about(topics::pattern),
-                         lacked_target ? run_.stalled : "", plan_.faults.size() > 1 ? doubts::no_faults.name : ""});
-  }
-
-  ObligationCollector& run_;
-  const Plan& plan_ = run_.plan;
-  const World& world_ = run_.world;
-  const Faults& faults_ = faults_of(run_.world);
-  RunResult& result_ = run_.result;
-  ObligationWriter& list_ = run_.list;
-};
+void list_fault(ObligationCollector& run, std::size_t index) {
+  const Action& action = run.plan.faults[index];
+  const Faults::ActionState& state = faults_of(run.world).actions()[index];
+  const FaultReport& fault = run.result.faults[index];
+  const std::uint64_t met = fault.is_idle || is_unused_pin(run, action) ? 0 : fault.fired;
+  std::string id = obligation_id(topics::fault, action.id);
+  if (met > 0) return run.list.waive(std::move(id), met, "");
+  const auto [what, remedy] = explain_unmet_fault(run, index);
+  std::string reason = fmt::format(R"(the fault "{}" {})", action.id, what);
+  // A single run need not fire what its seed might have left out, and only a campaign needs a seed that includes it.
+  const bool is_owed = state.in_run ? !action.is_optional() || run.plan.has_other_runs() : run.plan.is_fuzzed();
+  if (!is_owed || run.plan.is_minimized) return run.list.waive(std::move(id), 0, std::move(reason));
+  Obligation& own = run.list.count(std::move(id), 0, doubts::fault, std::move(reason), remedy);
+  own.needs_batch = action.is_optional();
+  own.cause = run.first_open({state.had_target || !state.in_run ? "" : run.first_open_about(topics::pattern),
+                              lacked_target(state) ? run.stalled : "",
+                              run.plan.faults.size() > 1 ? doubts::no_faults.name : ""});
+}
 
 }  // namespace
 
-void list_fault_obligations(ObligationCollector& run) { FaultObligations(run).list(); }
+void list_fault_obligations(ObligationCollector& run) {
+  for (std::size_t i = 0; i < run.plan.faults.size(); ++i) {
+    const Action& action = run.plan.faults[i];
+    if (is_unused_pin(run, action)) {
+      std::string warning = fmt::format(R"(a pin of "{}.{}" had no effect: the node never made that random choice)",
+                                        action.pin.node, action.pin.site);
+      if (!contains(run.result.remarks.warnings, warning)) run.result.remarks.warnings.push_back(std::move(warning));
+    }
+    if (!action.is_step || counts_as_fault(action)) list_fault(run, i);
+  }
+}
 
 }  // namespace orrery::sim

@@ -73,6 +73,7 @@ void read_world(const Plan& plan, const World& world, RunResult& result) {
     const RunState::FaultState& state = faults.state().faults.at(action.id);
     result.faults.push_back(
         {action.id, faults.fired(world, i), faults.actions()[i].skipped, is_owed, state.started, state.counted_before});
+    result.faults.back().is_idle = result.faults.back().fired > 0 && !faults.had_effect(world, i);
   }
   for (const auto& [id, operation] : faults.state().operations) {
     std::string text = operation.invoked ? "open" : "not invoked";

@@ -1,9 +1,9 @@
-// The lack of any load comes first, because it explains each operation that did not succeed.
+// A single run owes evidence only for what its scenario has: one without faults is a fair question about the good case.
+// A fuzzing campaign stands for "it survives faults under load", so it also owes what the scenario lacks.
 #include "sim/run/load_obligations.hpp"
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -15,6 +15,91 @@
 namespace orrery::sim {
 namespace {
 
+constexpr std::string_view see_diagram = "find out why with --diagram";
+
+// --- Evidence
+
+/// A minimized scenario has only what its bug needs.
+bool run_owes_faults(const Plan& plan) {
+  return !plan.is_minimized && std::ranges::any_of(plan.faults, breaks_something);
+}
+
+/// Limits without any fault are a question about the good case, also in a campaign.
+bool asks_about_good_case(const Plan& plan) {
+  return !plan.expect.statistics.empty() && std::ranges::none_of(plan.faults, counts_as_fault);
+}
+
+bool owes_faults(const Plan& plan) {
+  return run_owes_faults(plan) || (plan.is_fuzzed() && !asks_about_good_case(plan));
+}
+
+/// Workloads, or clients of the system's own. Scripts have their own obligations.
+bool has_load(const ObligationCollector& run) {
+  const auto& own_load = run.world.setup().parts.load;
+  const auto is_workload = [](const Obligation& each) { return topic_of(each.id) == topics::workload; };
+  return !run.plan.streams.empty() || (own_load && own_load().attempted > 0) ||
+         (run.plan.scripts.empty() && std::ranges::any_of(run.plan.left_out, is_workload));
+}
+
+void require_fault(ObligationCollector& run) {
+  const Plan& plan = run.plan;
+  if (!owes_faults(plan) || run.result.remarks.evidence.faults_fired > 0) return;
+  std::string_view reason = "no fault fired";
+  std::string_view remedy = plan.system->evidence_advice.late_faults;
+  std::string cause = plan.faults.size() == 1 ? obligation_id(topics::fault, plan.faults.front().id) : "";
+  if (plan.faults.empty()) {
+    remedy = plan.system->evidence_advice.no_faults;
+  } else if (std::ranges::none_of(plan.faults, counts_as_fault)) {
+    reason = "nothing was broken, and no change of the members or of the leader succeeded";
+    remedy = "add a crash, a partition or another fault that breaks something";
+    cause = run.first_open_about(topics::script);
+  } else if (std::ranges::any_of(run.result.faults, &FaultReport::is_idle)) {
+    reason = "no fault had an effect";
+    remedy = "aim the faults at nodes and links that are in use, and let them last longer";
+  }
+  Obligation& own = run.list.raise(doubts::no_faults, std::string(reason), remedy);
+  own.cause = std::move(cause);
+  own.needs_batch = !run_owes_faults(plan);
+}
+
+void require_load(ObligationCollector& run) {
+  const Plan& plan = run.plan;
+  const PassEvidence& evidence = run.result.remarks.evidence;
+  const EvidenceAdvice& advice = plan.system->evidence_advice;
+  if (!has_load(run)) {
+    if (plan.is_fuzzed() && plan.scripts.empty() && !plan.system->workloads.empty())
+      run.list.raise(doubts::no_load, "no operation succeeded", advice.no_load).needs_batch = true;
+  } else if (evidence.operations_succeeded == 0) {
+    const bool run_owes_it = run_owes_faults(plan) || load_so_far(run.world).attempted > 0;
+    if (!run_owes_it && !plan.is_fuzzed()) return;
+    Obligation& own = run.list.raise(doubts::no_load, "no operation succeeded", see_diagram);
+    own.cause = run.first_open({plan.streams.empty() ? run.first_open_about(topics::workload) : "", run.stalled});
+    own.needs_batch = !run_owes_it;
+  } else if (owes_faults(plan) && evidence.faults_fired > 0 &&
+             !driver_of(run.world).exposure().has_met_load(run.world, faults_of(run.world))) {
+    run.list.raise(doubts::no_load, "no fault fired while the load ran", advice.short_load).needs_batch =
+        !run_owes_faults(plan);
+  }
+}
+
+void require_checks(ObligationCollector& run) {
+  const PassEvidence& evidence = run.result.remarks.evidence;
+  const std::string_view remedy = run.plan.system->evidence_advice.no_checks;
+  const bool has_faults = std::ranges::any_of(run.plan.faults, breaks_something);
+  if (!has_faults && !owes_faults(run.plan)) return;
+  if (evidence.faults_fired > 0 && evidence.checks_after_fault == 0)
+    run.list.raise(doubts::no_checks, "nothing was checked after a fault", remedy).needs_batch = !has_faults;
+  else if (run.plan.is_fuzzed() && driver_of(run.world).checks(run.world) == 0)
+    run.list.raise(doubts::no_checks, "nothing was checked", remedy).needs_batch = true;
+}
+
+// --- Operations
+
+/// A client that holds a lock does what was asked of it until it learns of a failure, even if it is crashed meanwhile.
+bool holds_without_failure(const Plan& plan, const Message& command, Outcome outcome) {
+  return outcome != Outcome::fail && plan.system->role_of(command) == OperationRole::hold;
+}
+
 /// Only a workload knows which command a name in its "mix" stands for.
 std::string kind_in_mix(const StreamSetup& stream, const std::string& name) {
   class UsualPicker final : public Picker {
@@ -25,122 +110,109 @@ std::string kind_in_mix(const StreamSetup& stream, const std::string& name) {
   return kind_of_operation(stream.spec->generate(picker, shape, stream.client, 0).type().name);
 }
 
-class LoadObligations {
- public:
-  explicit LoadObligations(ObligationCollector& run) : run_(run) {}
-
-  void list() {
-    list_evidence();
-    list_operations();
-  }
-
- private:
-  /// A single run owes the evidence for what its scenario has: one without faults is a fair question about the good
-  /// case. A fuzzing campaign stands for "it survives faults", so its runs owe all of it.
-  void list_evidence() {
-    const PassEvidence& evidence = result_.remarks.evidence;
-    const bool has_faults = std::ranges::any_of(plan_.faults, breaks_something);
-    const auto& own_load = world_.setup().parts.load;
-    const auto is_workload = [](const Obligation& each) { return topic_of(each.id) == topics::workload; };
-    const bool has_load = !plan_.streams.empty() || (own_load && own_load().attempted > 0) ||
-                          (plan_.scripts.empty() && std::ranges::any_of(plan_.left_out, is_workload));
-    const bool is_minimized = plan_.is_minimized && !plan_.is_fuzzed();  // it has only what its bug needs
-    const bool owes_faults = plan_.is_fuzzed() || (has_faults && !is_minimized);
-    const bool owes_load = plan_.is_fuzzed() ? !plan_.system->workloads.empty() : has_load;
-    const EvidenceAdvice& advice = plan_.system->evidence_advice;
-
-    if (owes_faults && evidence.faults_fired == 0)
-      list_.raise(doubts::no_faults, "no fault fired", has_faults ? advice.late_faults : advice.no_faults).cause =
-          plan_.faults.size() == 1 ? obligation_id(topics::fault, plan_.faults.front().id) : "";
-    if (owes_load && evidence.operations_succeeded == 0 && (owes_faults || load_so_far(world_).attempted > 0))
-      list_.raise(doubts::no_load, "no operation succeeded", has_load ? "find out why with --diagram" : advice.no_load)
-          .cause = has_load ? run_.stalled : "";
-    else if (owes_load && !is_minimized && evidence.faults_fired > 0 &&
-             !driver_of(world_).exposure().has_met_load(world_, faults_of(world_)))
-      list_.raise(doubts::no_load, "no fault fired while the load ran", advice.short_load);
-    if (evidence.faults_fired > 0 && evidence.checks_after_fault == 0)
-      list_.raise(doubts::no_checks, "nothing was checked after a fault", advice.no_checks);
-    else if (plan_.is_fuzzed() && driver_of(world_).checks(world_) == 0)
-      list_.raise(doubts::no_checks, "nothing was checked", advice.no_checks);
-  }
-
-  /// Each workload has to be served, and so has each kind of operation that it has tried.
-  void list_operations() {
-    if (plan_.is_minimized) return;
-    std::map<std::string_view, OperationCounts> by_workload;
-    for (std::uint32_t i = 0; i < plan_.streams.size(); ++i) {
-      by_workload[plan_.streams[i].workload].invoked += world_.operations(i).invoked;
-      by_workload[plan_.streams[i].workload].ok += world_.operations(i).ok;
-    }
-    for (const auto& [name, counts] : by_workload)
-      list_
-          .count(
-              obligation_id(topics::workload, name), counts.ok, doubts::operation,
-              fmt::format(R"(no operation of the workload "{}" {})", name, counts.invoked > 0 ? "succeeded" : "began"),
-              counts.invoked > 0 ? "find out why with --diagram" : "let it begin before the run ends")
-          .cause = run_.lack_of_load();
-    const std::set<std::string_view> scripted = scripted_types_that_should_succeed();
-    std::map<std::string_view, std::uint64_t> succeeded;  // by the type of command
-    for (std::size_t i = 0; i < world_.history().size(); ++i)
-      if (const OperationRecord& each = world_.history()[i];
-          each.done && (each.stream < plan_.streams.size() || scripted.contains(each.command.type().name)))
-        succeeded[each.command.type().name] += each.outcome == Outcome::ok ? 1U : 0U;
-    for (const auto& [type, times] : succeeded) {
-      const std::string kind = kind_of_operation(type);
-      list_
-          .count(obligation_id(topics::operation, kind), times, doubts::operation,
-                 fmt::format("no {} of the built-in clients succeeded", kind), "find out why with --diagram")
-          .cause = run_.lack_of_load();
-    }
-    for (std::uint32_t i = 0; i < plan_.streams.size(); ++i)
-      if (plan_.streams[i].first == i && by_workload[plan_.streams[i].workload].invoked > 0) list_mix(plan_.streams[i]);
-  }
-
-  /// Unmodified binaries may reject a kind of request altogether. A script that means it to fail says so.
-  [[nodiscard]] std::set<std::string_view> scripted_types_that_should_succeed() const {
-    std::set<std::string_view> types;
-    for (const Script& script : plan_.scripts)
-      for (const ScriptedOperation& each : script.operations)
-        if (plan_.system->runs_programs && each.expect.empty() && !plan_.expect.operations.contains(each.id))
-          types.insert(each.command.type().name);
-    return types;
-  }
-
-  void list_mix(const StreamSetup& stream) {
-    for (const auto& [name, weight] : stream.shape.mix) {
-      if (weight == 0) continue;
-      std::string id = obligation_id(topics::operation, kind_in_mix(stream, name));
-      list_.count(
-          std::move(id), 0, doubts::operation,
+void list_mix(ObligationCollector& run, const StreamSetup& stream) {
+  for (const auto& [name, weight] : stream.shape.mix)
+    if (weight > 0)
+      run.list.count(
+          obligation_id(topics::operation, kind_in_mix(stream, name)), 0, doubts::operation,
           fmt::format(R"("{}" is in the "mix" of the workload "{}", but was never drawn)", name, stream.workload),
           "give it more weight, or run more operations");
-    }
-  }
+}
 
-  ObligationCollector& run_;
-  const Plan& plan_ = run_.plan;
-  const World& world_ = run_.world;
-  RunResult& result_ = run_.result;
-  ObligationWriter& list_ = run_.list;
-};
+void list_kinds_of_operation(ObligationCollector& run) {
+  std::map<std::string_view, std::uint64_t> succeeded;  // by the type of command
+  for (std::size_t i = 0; i < run.world.history().size(); ++i) {
+    const OperationRecord& each = run.world.history()[i];
+    if (each.stream >= run.plan.streams.size()) continue;
+    const bool is_ok = each.outcome == Outcome::ok || holds_without_failure(run.plan, each.command, each.outcome);
+    if (is_ok || each.done) succeeded[each.command.type().name] += is_ok ? 1U : 0U;
+  }
+  for (const auto& [type, times] : succeeded) {
+    const std::string kind = kind_of_operation(type);
+    std::string reason = fmt::format("no {} of the built-in clients succeeded", kind);
+    run.list.count(obligation_id(topics::operation, kind), times, doubts::operation, std::move(reason), see_diagram)
+        .cause = run.lack_of_load();
+  }
+}
+
+void list_workloads(ObligationCollector& run) {
+  const std::vector<StreamSetup>& streams = run.plan.streams;
+  std::map<std::string_view, OperationCounts> by_workload;
+  for (std::uint32_t i = 0; i < streams.size(); ++i) {
+    by_workload[streams[i].workload].invoked += run.world.operations(i).invoked;
+    by_workload[streams[i].workload].ok += run.world.operations(i).ok;
+  }
+  for (const auto& [name, counts] : by_workload) {
+    const bool began = counts.invoked > 0;
+    std::string reason = fmt::format(R"(no operation of the workload "{}" {})", name, began ? "succeeded" : "began");
+    const std::string_view remedy = began ? see_diagram : "let it begin before the run ends";
+    run.list.count(obligation_id(topics::workload, name), counts.ok, doubts::operation, std::move(reason), remedy)
+        .cause = run.lack_of_load();
+  }
+  list_kinds_of_operation(run);
+  for (std::uint32_t i = 0; i < streams.size(); ++i)
+    if (streams[i].first == i && by_workload[streams[i].workload].invoked > 0) list_mix(run, streams[i]);
+}
+
+// --- Scripts
+
+std::string ending_text(const RunState::OperationState& state) {
+  if (!state.done) return "was still open when the run ended";
+  if (state.outcome == Outcome::unknown) return "ended as unknown: it timed out, or its client went down";
+  return state.result.empty() ? "failed" : "failed: " + state.result;
+}
+
+/// `is_optional`: the seed might as well have left it out. `previous`: the ID of the obligation before it in its
+/// script.
+void list_scripted(ObligationCollector& run, const ScriptedOperation& operation, bool is_optional,
+                   const std::string& previous) {
+  const auto& states = faults_of(run.world).state().operations;
+  const auto found = states.find(operation.id);
+  std::string id = obligation_id(topics::script, operation.id);
+  if (found == states.end()) {
+    run.list
+        .count(std::move(id), 0, doubts::operation,
+               fmt::format("the scripted operation `{}` never began", operation.text),
+               R"(change its time or its condition, or set a longer "duration")")
+        .cause = previous;
+    return;
+  }
+  const RunState::OperationState& state = found->second;
+  const bool is_met = state.has_succeeded || !operation.expect.empty() ||
+                      run.plan.expect.operations.contains(operation.id) ||
+                      holds_without_failure(run.plan, operation.command, state.outcome);
+  std::string reason = fmt::format("the scripted operation `{}` {}", operation.text, ending_text(state));
+  if (is_optional && !run.plan.has_other_runs())
+    return run.list.waive(std::move(id), is_met ? 1 : 0, std::move(reason));
+  const std::string remedy = fmt::format(R"({}; if that is intended, give the operation "expect": "{}")", see_diagram,
+                                         state.done ? name_of(state.outcome) : "open");
+  run.list.count(std::move(id), is_met ? 1 : 0, doubts::operation, std::move(reason), remedy).needs_batch = is_optional;
+}
 
 }  // namespace
 
 void list_script_obligations(ObligationCollector& run) {
+  if (run.plan.is_minimized) return;
+  const auto& states = faults_of(run.world).state().operations;
+  for (const Action& action : run.plan.faults)  // its obligation as a fault is that it begins
+    if (action.verb == Verb::op && states.contains(action.id))
+      list_scripted(run, run.plan.scripts[action.script].operations.front(), action.is_optional(), "");
   for (const Script& script : run.plan.scripts) {
-    if (script.of_action || script.is_step || run.plan.is_minimized) continue;
     std::string previous;
     for (const ScriptedOperation& operation : script.operations) {
-      const auto state = faults_of(run.world).state().operations.find(operation.id);
-      const bool began = state != faults_of(run.world).state().operations.end() && state->second.invoked;
-      Obligation& own = run.list.count(obligation_id(topics::script, operation.id), began ? 1 : 0, doubts::operation,
-                                       fmt::format("the scripted operation `{}` never began", operation.text),
-                                       R"(change its time or its condition, or set a longer "duration")");
-      own.cause = std::exchange(previous, own.id);
+      if (script.of_action || (script.is_step && !states.contains(operation.id))) continue;
+      list_scripted(run, operation, false, previous);
+      previous = obligation_id(topics::script, operation.id);
     }
   }
 }
 
-void list_load_obligations(ObligationCollector& run) { LoadObligations(run).list(); }
+/// The evidence comes first, because a lack of load explains each operation that did not succeed.
+void list_load_obligations(ObligationCollector& run) {
+  require_fault(run);
+  require_load(run);
+  require_checks(run);
+  if (!run.plan.is_minimized) list_workloads(run);
+}
 
 }  // namespace orrery::sim

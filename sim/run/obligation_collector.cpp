@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "sim/plan/fault_kinds.hpp"
-
 namespace orrery::sim {
 
 std::string ObligationCollector::first_open(std::initializer_list<std::string_view> ids) const {
@@ -21,7 +19,5 @@ std::string ObligationCollector::first_open_about(std::string_view topic) const 
 std::string_view ObligationCollector::lack_of_load() const {
   return result.remarks.evidence.operations_succeeded == 0 ? doubts::no_load.name : "";
 }
-
-bool breaks_something(const Action& action) { return !fault_kind(action.verb).is(FaultKind::benign); }
 
 }  // namespace orrery::sim

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/plan/doubts.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/run/run.hpp"
 #include "sim/world/world.hpp"
@@ -24,7 +25,5 @@ struct ObligationCollector {
   [[nodiscard]] std::string first_open_about(std::string_view topic) const;
   [[nodiscard]] std::string_view lack_of_load() const;
 };
-
-[[nodiscard]] bool breaks_something(const Action& action);
 
 }  // namespace orrery::sim

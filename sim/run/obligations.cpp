@@ -16,9 +16,9 @@ namespace orrery::sim {
 namespace {
 
 PassEvidence evidence_of_run(const Plan& plan, const World& world, const RunResult& result) {
-  PassEvidence evidence{.operations_succeeded = load_so_far(world).succeeded};
+  PassEvidence evidence{driver_of(world).exposure().changes_made(world), load_so_far(world).succeeded};
   for (std::size_t i = 0; i < plan.faults.size(); ++i)
-    if (breaks_something(plan.faults[i]))  // a rule for messages counts once, and only if it met one
+    if (counts_as_fault(plan.faults[i]) && !result.faults[i].is_idle)  // a rule for messages counts once
       evidence.faults_fired += std::min(result.faults[i].fired, faults_of(world).actions()[i].fired);
   if (evidence.faults_fired > 0) evidence.checks_after_fault = driver_of(world).checks_after_fault(world);
   return evidence;
@@ -28,14 +28,16 @@ void list_left_out(ObligationCollector& run) {
   for (const Obligation& each : run.plan.left_out) {
     const DoubtSpec& doubt = topic_of(each.id) == topics::property ? doubts::property : doubts::fault;
     if (each.met > 0) continue;
-    if (each.level == ObligationLevel::waived)
+    if (topic_of(each.id) == topics::workload && run.plan.is_fuzzed())
+      run.list.count(each.id, 0, doubts::operation, each.doubt.reason, each.doubt.remedy).needs_batch = true;
+    else if (each.level == ObligationLevel::waived)
       run.list.waive(each.id, 0, each.doubt.reason);
     else
       run.list.count(each.id, 0, doubt, each.doubt.reason, each.doubt.remedy).cause = each.cause;
   }
 }
 
-/// What "generate" may leave out of another seed, unless this run has a count of its own for it.
+/// What "generate" or a "chance" may leave out of another seed, unless this run has a count of its own for it.
 void list_kept_by_generate(ObligationCollector& run) {
   for (const Obligation& each : run.plan.left_out)
     if (each.met > 0 && std::ranges::count(run.result.remarks.obligations, each.id, &Obligation::id) == 0)

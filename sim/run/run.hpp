@@ -37,6 +37,7 @@ struct FaultReport {
   bool is_owed = false;        ///< it recurs and has no `chance`, so some run has to fire it
   std::optional<Duration> started{};
   std::map<std::string, std::int64_t> counted_before{};  ///< of the statistics that the plan asks for `.after` it
+  bool is_idle = false;  ///< it fired but never had an effect, so reports count it as skipped
 };
 
 /// One thing that the scenario expected.

@@ -299,9 +299,11 @@ class Cast {
     return add_node(*name, false);
   }
 
-  /// A step may name a client that no workload has; one that names none needs somebody to ask.
+  /// A step may name a client that no workload has. A step or a fault that names none needs somebody to ask.
   void clients_of_steps() {
-    bool anybody = false;
+    bool anybody = std::ranges::any_of(elements("faults"), [](const JsonValue& action) {
+      return given(action, "op") != nullptr && given(action, "client") == nullptr;
+    });
     for (const JsonValue& step : elements("steps")) {
       if (given(step, "op") == nullptr) continue;
       if (const JsonValue* client = given(step, "client"))

@@ -206,7 +206,7 @@ class ExpectationBinder {
         read_.fail(member, fmt::format("no operation has the id \"{}\"", quotable(member.key)),
                    sim::nearest(member.key, binding_.names.operations()).value_or(""));
       if (!member.value.is(Kind::string) || !is_result_test(member.value.text))
-        read_.fail_expected(member.value, "results that begin with ok, fail or unknown, separated by |");
+        read_.fail_expected(member.value, "results that begin with ok, fail, unknown or open, separated by |");
       else if (agrees(member.value, "operation " + member.key))
         into_.operations[member.key] = member.value.text;
     }

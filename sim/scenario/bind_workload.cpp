@@ -67,7 +67,10 @@ class WorkloadBinder {
   void leave_out(const std::string& id) {
     plan_.left_out.push_back({.id = sim::obligation_id(sim::topics::workload, id),
                               .level = ObligationLevel::waived,
-                              .doubt = {"", {}, fmt::format(R"(the "chance" of the workload "{}" left it out)", id)}});
+                              .doubt = {"",
+                                        {},
+                                        fmt::format(R"(the "chance" of the workload "{}" left it out)", id),
+                                        R"(run more seeds, or raise its "chance")"}});
   }
 
   void stream(const JsonValue& workload, const Binding::WorkloadCast& cast, bool present) {
@@ -266,6 +269,8 @@ class WorkloadBinder {
       script.operations.push_back(read_operation(binding_, ops.items[i], cast.operation_ids[i], timeout));
     }
     if (!present) return leave_out(cast.id);
+    if (given(workload, "chance") != nullptr)  // this run makes up for one that leaves it out
+      plan_.left_out.push_back({.id = sim::obligation_id(sim::topics::workload, cast.id), .met = 1});
     for (const NodeId client : cast.clients) {
       sim::Script own = script;
       own.client = client;

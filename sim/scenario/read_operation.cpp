@@ -13,6 +13,8 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
+constexpr std::size_t kMostListedNodes = 20;
+
 class OperationReader {
  public:
   explicit OperationReader(const Binding& binding) : binding_(binding), read_(binding.read) {}
@@ -21,8 +23,12 @@ class OperationReader {
     sim::ScriptedOperation result;
     result.id = id;
     result.timeout = timeout;
+    const JsonValue* const expect = given(element, "expect");
+    // A scenario may ask for an unknown node on purpose, and a saved failure repeats what its scenario asked for.
+    const bool checks_nodes = (expect == nullptr || expect->text.find("fail") == std::string::npos) &&
+                              given(binding_.root, "origin") == nullptr;
     if (const JsonValue* op = given(element, "op"))
-      command(*op, result);
+      command(*op, checks_nodes, result);
     else
       read_.fail(element, "\"op\" is missing");
     if (const JsonValue* value = given(element, "to")) result.to = read_nodes(binding_, *value);
@@ -31,19 +37,30 @@ class OperationReader {
     if (const JsonValue* value = given(element, "after")) result.after = read_.spread(*value);
     if (const JsonValue* value = given(element, "when")) result.when = read_condition(binding_, *value);
     if (result.at && result.when) read_.fail(*given(element, "when"), "use either \"at\" or \"when\", not both");
-    if (const JsonValue* value = given(element, "expect"))
-      result.expect = read_.text(*value, "a result such as \"ok 1\" or \"fail | unknown\"").value_or("");
-    if (!result.expect.empty()) check_result(*given(element, "expect"));
+    if (expect == nullptr) return result;
+    result.expect = read_.text(*expect, "a result such as \"ok 1\" or \"fail | unknown\"").value_or("");
+    if (!result.expect.empty()) check_result(*expect);
     return result;
   }
 
  private:
   void check_result(const JsonValue& value) const {
     if (!is_result_test(value.text))
-      read_.fail_expected(value, "results that begin with ok, fail or unknown, separated by |");
+      read_.fail_expected(value, "results that begin with ok, fail, unknown or open, separated by |");
   }
 
-  void command(const JsonValue& op, sim::ScriptedOperation& into) const {
+  void check_nodes(const JsonValue& op, std::span<const std::string_view> arguments) const {
+    std::vector<std::string> names;
+    for (const sim::NodeSetup& node : binding_.plan.nodes)
+      if (node.server || !node.group.empty()) names.push_back(node.name);
+    const std::string choices = names.size() <= kMostListedNodes ? fmt::format("{}", fmt::join(names, ", ")) : "";
+    for (const std::string_view name : arguments)
+      if (!sim::contains(names, name))
+        read_.errors().add(
+            op.error(fmt::format("unknown node \"{}\"", name), choices, sim::nearest(name, names).value_or("")));
+  }
+
+  void command(const JsonValue& op, bool checks_nodes, sim::ScriptedOperation& into) const {
     std::vector<std::string_view> words;
     if (op.is(Kind::string)) {
       words = sim::words_in(op.text);
@@ -69,6 +86,8 @@ class OperationReader {
     try {
       const auto& spec = binding_.system.operations[static_cast<std::size_t>(found - names.begin())];
       into.command = spec.parse(std::span(words).subspan(1));
+      if (checks_nodes)
+        check_nodes(op, std::span(words).subspan(1, std::min<std::size_t>(spec.node_arguments, words.size() - 1)));
     } catch (const OperationError& error) {
       read_.fail(op, error.what());
     }
@@ -89,7 +108,7 @@ bool is_result_test(std::string_view text) {
   while (true) {
     const std::size_t bar = std::min(text.find('|'), text.size());
     const std::vector<std::string_view> words = sim::words_in(text.substr(0, bar));
-    if (words.empty() || !sim::contains(outcome_names, words[0])) return false;
+    if (words.empty() || (!sim::contains(outcome_names, words[0]) && words[0] != "open")) return false;
     if (bar == text.size()) return true;
     text.remove_prefix(bar + 1);
   }

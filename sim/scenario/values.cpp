@@ -76,8 +76,8 @@ constexpr std::array kValues = std::to_array<ValueSpec>({
      "DURATION | CONDITION", "op w1 done", ""},
     {Value::pin, "pin", "one random choice of a process", "NODE.SITE[#K]", "n1.backoff#2",
      "^" ORRERY_NAME "\\.[^#]+(#[1-9][0-9]*)?$"},
-    {Value::result, "result", "the outcome of an operation", "(ok | fail | unknown) [RESULT] { | ... }",
-     "ok 1 | unknown", "^ *(ok|fail|unknown)( .*|\\|.*)?$"},
+    {Value::result, "result", "the outcome of an operation", "(ok | fail | unknown | open) [RESULT] { | ... }",
+     "ok 1 | unknown", "^ *(ok|fail|unknown|open)( .*|\\|.*)?$"},
     {Value::test, "test", "a test of a value",
      "VALUE | (== | != | < | <= | > | >=) VALUE | LOW..HIGH; a value is a number or a duration", "< 3s", ""},
 

@@ -33,6 +33,7 @@ struct RunState {
     bool done = false;
     Outcome outcome = Outcome::unknown;
     std::string result;
+    bool has_succeeded = false;  ///< in any of its repetitions
   };
   std::map<std::string, std::vector<NodeId>, std::less<>> bound;  ///< by `as` name, and `trigger`
   std::map<std::string, FaultState, std::less<>> faults;

@@ -123,6 +123,7 @@ void Scripts::finish(World& world, RunState& run, std::uint32_t index, const Fin
   auto& result = run.operations[operation.id];
   result.done = true;
   result.outcome = finish.outcome;
+  result.has_succeeded = result.has_succeeded || finish.outcome == Outcome::ok;
   result.result = result_text(*plan_->system, finish.result);
   run.news.emplace_back(operation.id);
   state.running = false;

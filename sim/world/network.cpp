@@ -7,6 +7,31 @@
 #include "algorithms/process/ensure.hpp"
 
 namespace orrery::sim {
+namespace {
+
+/// Whether the change would have brought this fate about on a link that is otherwise `usual`.
+bool causes_fate(const LinkChange& change, const LinkParameters& usual, LinkFate fate) {
+  const LinkParameters own = changed(usual, change);
+  switch (fate) {
+    case LinkFate::cut:
+      return change.cut || (own.loss == billion && usual.loss < billion);
+    case LinkFate::lost:
+      return own.loss > usual.loss;
+    case LinkFate::corrupted:
+      return own.corrupt > usual.corrupt;
+    case LinkFate::overflowed:
+      return own.queue != usual.queue || own.bandwidth != usual.bandwidth;
+    case LinkFate::duplicated:
+      return own.duplicate > usual.duplicate;
+    case LinkFate::reordered:
+      return own.reorder > usual.reorder;
+    case LinkFate::timed:
+      return own.latency != usual.latency || own.bandwidth != usual.bandwidth;
+  }
+  return false;
+}
+
+}  // namespace
 
 LinkParameters changed(LinkParameters parameters, const LinkChange& change) {
   const auto take = [](auto& into, const auto& from) {
@@ -55,6 +80,22 @@ void Network::rebuild() {
   }
   if (limited && busy_until_.empty()) busy_until_.resize(now.size());
   if (ordered) connections_.begin(now.size());
+  update_awaits_hit();
+}
+
+void Network::update_awaits_hit() {
+  awaits_hit_ =
+      std::ranges::any_of(overlays_, [this](const Overlay& each) { return each.owner && !has_hit(*each.owner); });
+}
+
+void Network::note_fate(Link link, LinkFate fate) {
+  if (link.from == link.to) return;
+  for (const Overlay& each : overlays_) {
+    if (!each.owner || has_hit(*each.owner) || !causes_fate(each.change, base_[index(link)], fate)) continue;
+    if (std::ranges::count(each.links, link) == 0) continue;
+    hit_by_.push_back(*each.owner);
+    update_awaits_hit();
+  }
 }
 
 bool Network::is_blocked(NodeId from, NodeId to) const {
@@ -74,8 +115,8 @@ void Network::configure(std::span<const Link> links, const LinkChange& change) {
   rebuild();
 }
 
-std::uint64_t Network::lay(std::vector<Link> links, const LinkChange& change) {
-  overlays_.push_back({next_id_, std::move(links), change});
+std::uint64_t Network::lay(std::vector<Link> links, const LinkChange& change, std::optional<std::uint32_t> owner) {
+  overlays_.push_back({next_id_, std::move(links), change, owner});
   rebuild();
   return next_id_++;
 }

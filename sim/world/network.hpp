@@ -3,6 +3,7 @@
 // them off.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -59,6 +60,9 @@ struct Link {
 /// Why a message was lost, and so where it died: on the way, or at the receiver.
 enum class Loss : std::uint8_t { loss, corrupt, queue, partition, dropped, crashed, erring };
 
+/// What a link has done to a message. Every message that it carries is `timed`.
+enum class LinkFate : std::uint8_t { cut, lost, corrupted, overflowed, duplicated, reordered, timed };
+
 /// What a rule does with the messages it matches.
 enum class RuleVerb : std::uint8_t { drop, delay, duplicate, hold };
 
@@ -99,8 +103,16 @@ class Network {
   /// Changes what a link is when no fault is on it.
   void configure(std::span<const Link> links, const LinkChange& change);
   /// Lays a change over some links. Later ones win where they differ; cuts add up. Returns its name for lift().
-  std::uint64_t lay(std::vector<Link> links, const LinkChange& change);
+  /// `owner`: for has_hit().
+  std::uint64_t lay(std::vector<Link> links, const LinkChange& change, std::optional<std::uint32_t> owner = {});
   void lift(std::uint64_t overlay);
+
+  /// Whether a change that this owner has laid has ever been a cause of what happened to a message.
+  [[nodiscard]] bool has_hit(std::uint32_t owner) const { return std::ranges::count(hit_by_, owner) > 0; }
+  /// Whether note_fate() has anything to do: a change is in force whose owner has not hit yet.
+  [[nodiscard]] bool awaits_hit() const { return awaits_hit_; }
+  void note_fate(Link link, LinkFate fate);
+  void keep_hits_of(const Network& earlier) { hit_by_ = earlier.hit_by_; }
 
   std::uint64_t add_rule(MessageRule rule);
   void remove_rule(std::uint64_t id);
@@ -130,12 +142,15 @@ class Network {
     std::uint64_t id;
     std::vector<Link> links;
     LinkChange change;
+    std::optional<std::uint32_t> owner;
   };
   [[nodiscard]] std::size_t index(Link link) const { return std::size_t{link.from.value} * nodes_ + link.to.value; }
   std::uint16_t class_for(const LinkParameters& parameters);
   void rebuild();
+  void update_awaits_hit();
 
   std::uint32_t nodes_;
+  bool awaits_hit_ = false;
   std::vector<LinkParameters> base_;  // by link; the state without faults
   std::vector<Overlay> overlays_;
   std::vector<std::uint16_t> class_of_;
@@ -144,6 +159,7 @@ class Network {
   Connections connections_;           // likewise, while none is ordered
   std::vector<MessageRule> rules_;
   std::vector<HeldMessage> held_;
+  std::vector<std::uint32_t> hit_by_;  // owners
   std::uint64_t next_id_ = 1;
 };
 

@@ -18,6 +18,7 @@ void Node::start(Duration now, std::unique_ptr<Process> fresh) {
   status = Status::up;
   timers.reset(id, ++boot);
   clock.boot(now);
+  ++counts.journal_reads;
 }
 
 std::string Node::crash_disk(const PartContext& context, Lose lose) {
@@ -54,6 +55,7 @@ std::vector<Event> Node::go_down(Status new_status, std::string_view why) {
 
 void Node::defer(const PartContext& context, Event&& event) {
   if (event.kind == EventKind::durable && (blocked || !is_suspended())) {
+    ++counts.syncs;
     disk.park_answer();
     stall_sync(context, {event.argument});
   } else {
@@ -102,6 +104,7 @@ void Node::requeue_parked(const PartContext& context) {
 
 void Node::request_sync(const PartContext& context, Lsn upto) {
   if (upto <= disk.requested() && !disk.checkpoint_pending()) return;
+  ++counts.syncs;
   disk.request(upto);
   if (disk.stalls > 0) return stall_sync(context, upto);
   if (disk.lying) return schedule_sync(context.queue, upto, context.now);

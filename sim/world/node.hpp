@@ -64,6 +64,14 @@ struct Outstanding {
   Duration invoked{};
 };
 
+/// What shows that a fault of a node has had an effect. These are no part of its state.
+struct NodeCounts {
+  std::uint32_t syncs = 0;           ///< that were requested, or held up by a stall
+  std::uint32_t refused_writes = 0;  ///< by a full disk
+  std::uint32_t journal_reads = 0;   ///< one for each boot
+  std::uint32_t flaky_losses = 0;    ///< the messages that it lost because it was flaky
+};
+
 /// Anyone may read the fields. The member functions are for World.
 struct Node {
   static constexpr std::uint32_t normal_speed = 1000;
@@ -86,6 +94,7 @@ struct Node {
   std::vector<Event> parked;             ///< the events that came during a pause
   std::vector<Outstanding> outstanding;  ///< at most one, except in workloads whose operations overlap
   std::vector<std::uint32_t> waiting;    ///< the streams whose next operation waits for this client
+  NodeCounts counts;
   NodeId id{};
   NodeMachine* machine = nullptr;  ///< the kernel and file system of an unmodified binary, which the system owns
 

@@ -90,11 +90,14 @@ bool Transport::apply_rules(const PartContext& context, const Node& sender, cons
   const std::uint64_t subject = subject_of(packet.link);
   const std::uint64_t type = packet.message.type().id;
   bool passes = true;
+  bool is_dropped = false;
   for (MessageRule& rule : network_.write().rules()) {
     if (!rule.links.empty() && !rule.links[network_->place_of(packet.link)]) continue;
     if (rule.matches && !rule.matches(packet.message)) continue;
     ++rule.matched;  // even if an earlier rule has taken the packet
-    if (!passes || rule.matched < rule.first || rule.matched > rule.last) continue;
+    if (rule.matched < rule.first || rule.matched > rule.last) continue;
+    if (is_dropped && rule.verb == RuleVerb::drop && rule.share == billion) ++rule.acted;  // it would have, too
+    if (!passes) continue;
     const std::uint32_t repetition = context.choices.next_repetition(site_rule.id ^ rule.id, subject, type);
     if (rule.share < billion &&
         !happens(context, site_rule, {subject, type ^ rule.id, context.now, repetition}, rule.share))
@@ -106,6 +109,7 @@ bool Transport::apply_rules(const PartContext& context, const Node& sender, cons
       case RuleVerb::drop:
         context.listener.on_loss(packet, Loss::dropped, false);
         passes = false;
+        is_dropped = true;
         break;
       case RuleVerb::delay:
         extra_delay += by;
@@ -119,6 +123,7 @@ bool Transport::apply_rules(const PartContext& context, const Node& sender, cons
         break;
     }
   }
+  if (is_dropped) note_fate(packet.link, LinkFate::cut);  // a cut would have lost it too
   return passes;
 }
 
@@ -136,25 +141,26 @@ inline PickAddress Transport::next_address(const PartContext& context, const Pac
 void Transport::transmit(const PartContext& context, const Node& sender, const Packet& packet, Duration extra_delay) {
   const LinkParameters& link = network_->link(packet.link.from, packet.link.to);
   if (link.cut) [[unlikely]]
-    return lose_at_sender(context, packet, Loss::partition);
+    return lose_at_sender(context, packet, Loss::partition, LinkFate::cut);
   const PickAddress address = next_address(context, packet);
   if (link.is_faulty()) [[unlikely]]
     return transmit_on_faulty_link(context, sender, packet, extra_delay, address);
   const Duration latency = choose_latency(context, link, address, LatencyFor::delivery);
   schedule_delivery(context.queue, packet, context.now + extra_delay + sender.slowed(latency));
+  note_fate(packet.link, LinkFate::timed);
 }
 
 void Transport::transmit_on_faulty_link(const PartContext& context, const Node& sender, const Packet& packet,
                                         Duration extra_delay, const PickAddress& address) {
-  const LinkParameters& link = network_->link(packet.link.from, packet.link.to);
+  const LinkParameters link = network_->link(packet.link.from, packet.link.to);  // a copy: the network is written below
   const std::size_t place = network_->place_of(packet.link);
   const auto suffers = [&](const Site& site, std::uint32_t probability) {
     return probability > 0 && happens(context, site, address, probability);
   };
   if (link.ordered && !network_->connections().stands(place, context.now))
     return context.listener.on_loss(packet, Loss::loss, false);
-  if (suffers(site_loss, link.loss)) return lose_at_sender(context, packet, Loss::loss);
-  if (suffers(site_corrupt, link.corrupt)) return lose_at_sender(context, packet, Loss::corrupt);
+  if (suffers(site_loss, link.loss)) return lose_at_sender(context, packet, Loss::loss, LinkFate::lost);
+  if (suffers(site_corrupt, link.corrupt)) return lose_at_sender(context, packet, Loss::corrupt, LinkFate::corrupted);
 
   std::optional<Duration> departure = context.now;
   if (link.bandwidth > 0) {
@@ -162,18 +168,23 @@ void Transport::transmit_on_faulty_link(const PartContext& context, const Node& 
     encode(bytes, packet.message);
     departure = network_.write().transfer(packet.link.from, packet.link.to, bytes.bytes().size(), context.now);
   }
-  if (!departure) return lose_at_sender(context, packet, Loss::queue);
+  if (!departure) return lose_at_sender(context, packet, Loss::queue, LinkFate::overflowed);
 
   Duration latency = choose_latency(context, link, address, LatencyFor::delivery);
-  if (suffers(site_reorder, link.reorder)) latency += choose_latency(context, link, address, LatencyFor::reordering);
+  if (suffers(site_reorder, link.reorder)) {
+    latency += choose_latency(context, link, address, LatencyFor::reordering);
+    note_fate(packet.link, LinkFate::reordered);
+  }
   Duration at = *departure + extra_delay + sender.slowed(latency);
   if (link.ordered) {
     at = network_.write().connections().arrival(place, at);
   } else if (suffers(site_duplicate, link.duplicate)) {
     const Duration later = choose_latency(context, link, address, LatencyFor::duplicate);
     schedule_delivery(context.queue, copy_of(context, packet), at + later);
+    note_fate(packet.link, LinkFate::duplicated);
   }
   schedule_delivery(context.queue, packet, at);
+  note_fate(packet.link, LinkFate::timed);
 }
 
 Packet Transport::copy_of(const PartContext& context, const Packet& original) {
@@ -182,7 +193,8 @@ Packet Transport::copy_of(const PartContext& context, const Packet& original) {
   return copy;
 }
 
-void Transport::lose_at_sender(const PartContext& context, const Packet& packet, Loss why) {
+void Transport::lose_at_sender(const PartContext& context, const Packet& packet, Loss why, LinkFate fate) {
+  note_fate(packet.link, fate);
   if (const LinkParameters& link = network_->link(packet.link.from, packet.link.to); link.ordered) {
     const Duration reconnected = context.now + 2 * link.latency.usual();  // a connection begins with a round trip
     Network& network = network_.write();
@@ -216,6 +228,7 @@ bool Transport::crosses_link(const PartContext& context, const Event& delivery) 
   }
   if (parameters.cut) {
     if (parameters.ordered) break_connection(link);
+    note_fate(link, LinkFate::cut);
     lose_on_arrival(context, delivery, Loss::partition);
     return false;
   }
@@ -284,6 +297,7 @@ void Transport::make_ideal(const PartContext& context, std::span<const PendingEv
   make_ordered.ordered = true;
   Network ideal(network_->nodes(), {Spread::fixed(Duration(0))});
   ideal.configure(ordered_links, make_ordered);
+  ideal.keep_hits_of(*network_);
   network_ = Cow<Network>(std::move(ideal));
 }
 

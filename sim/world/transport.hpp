@@ -70,7 +70,11 @@ class Transport {
   [[nodiscard]] PickAddress next_address(const PartContext& context, const Packet& packet) const;
   [[nodiscard]] Packet copy_of(const PartContext& context, const Packet& original);
   /// On an ordered link, this also breaks the connection.
-  void lose_at_sender(const PartContext& context, const Packet& packet, Loss why);
+  void lose_at_sender(const PartContext& context, const Packet& packet, Loss why, LinkFate fate);
+  void note_fate(Link link, LinkFate fate) {
+    if (network_->awaits_hit()) [[unlikely]]
+      network_.write().note_fate(link, fate);
+  }
   /// The packets in flight on an ordered link will not arrive, from `first` on.
   void break_connection(Link link, SendId first = {});
 

@@ -140,7 +140,6 @@ inline void World::run_handler(const PartContext& parts, Node& node, const Event
 /// Applies the handler's effects in order, after the sends that were waiting for the sync that has now completed. All
 /// effects that need a sync share one.
 inline void World::apply_effects(const PartContext& parts, Node& node, const Event& event) try {
-  constexpr std::string_view disk_is_full = "the disk is full";
   crash_context->doing = CrashContext::Doing::handling;
   if (!node.held.empty())
     node.release_sends([&](const HeldSend& held) { transport_.send(parts, node, held.to, held.message); });
@@ -160,7 +159,7 @@ inline void World::apply_effects(const PartContext& parts, Node& node, const Eve
       digest_.add(*observe);  // facts are only for checkers and observers
     } else if (const auto* append = std::get_if<Append>(&effect)) {
       digest_.add(*append);
-      if (!node.disk.has_room(append->record)) return halt(node.id, disk_is_full);
+      if (!node.disk.has_room(append->record)) return halt_on_full_disk(node);
       node.disk.append(append->record);
     } else if (const auto* sync = std::get_if<Sync>(&effect)) {
       digest_.add(*sync);
@@ -175,7 +174,7 @@ inline void World::apply_effects(const PartContext& parts, Node& node, const Eve
       clients_.count_retry(node, retry->operation);
     } else if (const auto* checkpoint = std::get_if<Checkpoint>(&effect)) {
       digest_.add(*checkpoint);
-      if (node.disk.full) return halt(node.id, disk_is_full);
+      if (node.disk.full) return halt_on_full_disk(node);
       ENSURE(checkpoint->upto <= node.disk.appended());
       node.disk.begin_checkpoint(checkpoint->state, checkpoint->upto);
       need_sync(checkpoint->upto);
@@ -275,6 +274,11 @@ void World::halt(NodeId id, std::string_view reason) {
   go_down(id, Status::halted, reason);
 }
 
+void World::halt_on_full_disk(Node& node) {
+  ++node.counts.refused_writes;
+  halt(node.id, "the disk is full");
+}
+
 void World::replace(NodeId id) {
   if (nodes_[id].status != Status::crashed) go_down(id, Status::crashed, "replaced");
   disk(id).wipe();
@@ -316,8 +320,8 @@ void World::begin_disk_fault(NodeId id, const DiskFault& fault) {
 
 /// Whether a delivery reaches its node. If that is down, its machine may answer instead, as with a TCP reset.
 bool World::arrives(const Event& delivery) {
+  if (transport_.arrives(context(), delivery, nodes_[delivery.node])) return true;
   const Node& node = nodes_[delivery.node];
-  if (transport_.arrives(context(), delivery, node)) return true;
   if (node.is_down() && node.machine != nullptr && !network().link(delivery.from, node.id).cut) {
     const RandomChoices::Scope scope(choices_);
     const Message answer = node.machine->answer(delivery.message);
@@ -420,6 +424,8 @@ bool World::parted(NodeId a, NodeId b) const {
 
 void World::on_send(const Packet& packet) {
   ++counters_.sent;
+  counters_.note_talk(packet.link.from);
+  counters_.note_talk(packet.link.to);
   if (observer() != nullptr) observer()->on_send(*this, packet.id, packet.link, packet.message, packet.id);
   if (reports_messages_) scratch_->sent.push_back({packet.link, packet.message});
 }
@@ -436,6 +442,7 @@ void World::on_duplicate(const Packet& copy, SendId original) {
 
 void World::on_loss(const Packet& packet, Loss why, bool at_receiver) {
   ++counters_.lost[static_cast<std::size_t>(why)];
+  if (why == Loss::erring) ++nodes_.write(packet.link.to).counts.flaky_losses;
   if (observer() != nullptr) observer()->on_lost(*this, packet.id, packet.link, packet.message, why, at_receiver);
   if (!reports_messages_) return;
   scratch_->lost.push_back({packet.link, packet.message});

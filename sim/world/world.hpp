@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bitset>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -50,6 +51,11 @@ struct Counters {
   std::uint64_t delivered = 0;
   std::array<std::uint64_t, enum_names<Loss>.size()> lost{};
   LoadCounts operations{};
+  std::bitset<1024> talkers{};  ///< by node; a scenario has fewer nodes than that
+
+  /// Whether the node has sent a message, or one has been sent to it.
+  [[nodiscard]] bool talks(NodeId node) const { return talkers[node.value % talkers.size()]; }
+  void note_talk(NodeId node) { talkers[node.value % talkers.size()] = true; }
 };
 
 class World final : public WorldView, private PartListener {
@@ -280,6 +286,7 @@ class World final : public WorldView, private PartListener {
   // What involves several parts
   void boot(NodeId id);
   void halt(NodeId id, std::string_view reason);
+  void halt_on_full_disk(Node& node);
   void go_down(NodeId id, Status status, std::string_view why);
   void crash_machine(NodeId id, Lose lose);
   bool arrives(const Event& delivery);

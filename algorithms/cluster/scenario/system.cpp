@@ -383,13 +383,13 @@ std::vector<BundleSpec> bundles() {
   system.operations = kv::operations();
   system.operations.push_back(
       {"fetch", "fetch KEY", "requests the key with this number from the backends", parse_fetch});
-  system.operations.push_back({"join", "join BACKEND",
-                               "adds the backend to the balancer named by `to`, or to the client's balancer",
-                               parse_pool<balancing::JoinPool>});
-  system.operations.push_back(
+  system.operations.push_back(change_operation<balancing::JoinPool>(
+      {"join", "join BACKEND", "adds the backend to the balancer named by `to`, or to the client's balancer",
+       parse_pool<balancing::JoinPool>}));
+  system.operations.push_back(change_operation<balancing::LeavePool>(
       {"leave", "leave BACKEND",
        "drains the backend: the balancer sends it no new requests, and it completes those that it has",
-       parse_pool<balancing::LeavePool>});
+       parse_pool<balancing::LeavePool>}));
   WorkloadSpec requests;
   requests.kind = "requests";
   requests.about =

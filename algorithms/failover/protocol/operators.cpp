@@ -70,8 +70,9 @@ Monotonic Orders::due() const {
 }
 
 std::vector<OperationSpec> operators_operations() {
-  return {{"transfer", "transfer NODE",
-           "makes the node the primary of its shard, by a handover from the current primary", parse_transfer}};
+  return {change_operation<MakePrimary>(
+      {"transfer", "transfer NODE", "makes the node the primary of its shard, by a handover from the current primary",
+       parse_transfer})};
 }
 
 WorkloadSpec operators_workload() {

@@ -48,8 +48,10 @@ void Operator::on(Context& context, NodeId, const OrderTaken& taken) {
 }
 
 std::vector<OperationSpec> membership_operations() {
-  return {{"join", "join", "makes the node named by the key `to` join the group", parse_order<Enter>},
-          {"leave", "leave", "makes the node named by the key `to` leave the group", parse_order<Depart>}};
+  return {change_operation<Enter>(
+              {"join", "join", "makes the node named by the key `to` join the group", parse_order<Enter>}, 0),
+          change_operation<Depart>(
+              {"leave", "leave", "makes the node named by the key `to` leave the group", parse_order<Depart>}, 0)};
 }
 
 }  // namespace orrery::membership

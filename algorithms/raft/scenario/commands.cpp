@@ -88,16 +88,23 @@ std::string command_text(const Message& command) {
 
 std::vector<OperationSpec> operators_operations() {
   return {
-      {"add_server", "add_server SERVER", "adds the server as a voter, once it has caught up", parse_one<AddServer>},
-      {"add_learner", "add_learner SERVER", "adds the server as a learner, which receives the log but does not vote",
-       parse_one<AddLearner>},
-      {"remove_server", "remove_server SERVER", "removes the server from the cluster", parse_one<RemoveServer>},
-      {"set_voters", "set_voters SERVER...", "makes these servers the voters, using joint consensus", parse_voters},
-      {"transfer", "transfer SERVER", "transfers leadership to the server", parse_one<TransferLeadership>},
-      {"force_new_cluster", "force_new_cluster SERVER",
-       "forces the server to become the only member of the cluster, without asking a quorum; entries that it lacks are "
-       "lost",
-       parse_one<ForceNewCluster>},
+      change_operation<AddServer>({"add_server", "add_server SERVER",
+                                   "adds the server as a voter, once it has caught up", parse_one<AddServer>}),
+      change_operation<AddLearner>({"add_learner", "add_learner SERVER",
+                                    "adds the server as a learner, which receives the log but does not vote",
+                                    parse_one<AddLearner>}),
+      change_operation<RemoveServer>(
+          {"remove_server", "remove_server SERVER", "removes the server from the cluster", parse_one<RemoveServer>}),
+      change_operation<SetVoters>(
+          {"set_voters", "set_voters SERVER...", "makes these servers the voters, using joint consensus", parse_voters},
+          all_arguments),
+      change_operation<TransferLeadership>(
+          {"transfer", "transfer SERVER", "transfers leadership to the server", parse_one<TransferLeadership>}),
+      change_operation<ForceNewCluster>({"force_new_cluster", "force_new_cluster SERVER",
+                                         "forces the server to become the only member of the cluster, without asking a "
+                                         "quorum; entries that it lacks are "
+                                         "lost",
+                                         parse_one<ForceNewCluster>}),
   };
 }
 

@@ -140,11 +140,10 @@ TEST_CASE("what an algorithm can't do is refused, and nothing moves") {
   CHECK(jump.operations.at("middle") == "fail");
   CHECK(jump.operations.at("last") == "ok");
   CHECK(jump.as_expected);
-  const sim::RunResult orders = sim::run(
-      story(
-          "",
-          R"({"id": "nobody", "at": "1s", "op": "join F"}, {"id": "twice", "op": "join A"}, {"id": "never", "op": "leave E"})"),
-      1);
+  const sim::RunResult orders = sim::run(story("",
+                                               R"({"id": "nobody", "at": "1s", "op": "join F", "expect": "fail"},
+             {"id": "twice", "op": "join A"}, {"id": "never", "op": "leave E"})"),
+                                         1);
   for (const char* id : {"nobody", "twice", "never"}) CHECK(orders.operations.at(id) == "fail");
   CHECK(statistic(orders, "hashing.moved") == 0);
   CHECK(statistic(orders, "hashing.refused") == 3);

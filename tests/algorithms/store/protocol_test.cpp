@@ -93,7 +93,8 @@ TEST_CASE("a node that joins takes over what is its own, and nobody keeps more c
 
 TEST_CASE("what an operator can't have is refused") {
   const sim::Plan plan = story(
-      R"("workload": [{"id": "w", "clients": "admin", "ops": [{"id": "nobody", "at": "1s", "op": "join n9"},
+      R"("workload": [{"id": "w", "clients": "admin", "ops": [
+         {"id": "nobody", "at": "1s", "op": "join n9", "expect": "fail"},
          {"id": "fourth", "op": "leave n4"}, {"id": "third", "op": "leave n3"}]}])");
   const sim::RunResult result = sim::run(plan, 1);
   CHECK(result.operations.at("nobody") == "fail");

@@ -1,4 +1,4 @@
-"""A fault that changes nothing, for example because its node is down, counts as skipped and not as fired.
+"""An obligation is met by an effect: a fault that changes nothing counts as skipped, and a command has to succeed.
 
 Usage: faults_without_effect_test.py ORRERY
 """
@@ -18,10 +18,15 @@ DOWN = {"id": "down", "at": "1s", "crash": "n1", "for": "1s"}
 FIRED, SKIPPED = (1, 0), (0, 1)
 # These act on n1 only while it runs.
 LASTING = [
-    {"slow": "n1", "factor": 2}, {"flaky": "n1", "probability": 0.5}, {"isolate": "n1"}, {"cut": "n2->n1"},
-    {"partition": [["n1"], ["rest"]]}, {"degrade": "n1->n2", "loss": 0.5}, {"disk_lie": "n1"}, {"disk_stall": "n1"},
+    {"slow": "n1", "factor": 2}, {"flaky": "n1", "probability": 1}, {"isolate": "n1"}, {"cut": "servers->n1"},
+    {"partition": [["n1"], ["rest"]]}, {"degrade": "servers->n1", "loss": 1}, {"disk_lie": "n1"}, {"disk_stall": "n1"},
     {"disk_slow": "n1", "sync": "5ms"}, {"disk_full": "n1"},
 ]
+KV = {"id": "kv", "kind": "kv", "clients": 2, "rate": "20/s"}
+# n4 is no member.
+RAFT = {"name": "x", "duration": "8s", "system": {"kind": "raft", "nodes": 4, "members": ["n1", "n2", "n3"]},
+        "workload": [KV]}
+CRASH = {"id": "crash", "at": "1s", "crash": "n1", "for": "100ms"}
 
 
 class FaultsWithoutEffect(Commands):
@@ -51,8 +56,8 @@ class FaultsWithoutEffect(Commands):
         for fault in [*LASTING, {"crash": "n1"}]:
             with self.subTest(fault):
                 self.assertEqual(self.counts(DOWN, {**fault, "at": "1200ms", "for": "500ms"}), SKIPPED)
-                self.assertEqual(self.counts(DOWN, {**fault, "at": "1200ms", "for": "1s"}), FIRED)
-                self.assertEqual(self.counts(DOWN, {**fault, "at": "800ms", "for": "500ms"}), FIRED)
+                self.assertEqual(self.counts(DOWN, {**fault, "at": "1200ms", "for": "1700ms"}), FIRED)
+                self.assertEqual(self.counts(DOWN, {**fault, "at": "100ms", "for": "1200ms"}), FIRED)
 
     def test_a_pause_needs_a_node_that_would_otherwise_run(self):
         paused = {"at": "1s", "pause": "n1", "for": "1s"}
@@ -73,7 +78,7 @@ class FaultsWithoutEffect(Commands):
     def test_damage_needs_records_but_no_running_node(self):
         for verb in ("disk_rot", "disk_lose", "disk_misdirect", "disk_wipe"):
             with self.subTest(verb):
-                self.assertEqual(self.counts(DOWN, {"at": "1200ms", verb: "n1"}, duration="1500ms"), FIRED)
+                self.assertEqual(self.counts(DOWN, {"at": "1200ms", verb: "n1"}, duration="2001ms"), FIRED)
                 self.assertEqual(self.counts({**DOWN, "lose": "all"}, {"at": "1200ms", verb: "n1"}), SKIPPED)
 
     def test_the_wall_clock_of_a_crashed_node_still_runs(self):
@@ -94,6 +99,80 @@ class FaultsWithoutEffect(Commands):
 
     def test_a_step_without_effect_is_still_taken(self):
         self.assertEqual(self.counts(steps=[{"crash": "n1"}, {"pause": "n1"}]), SKIPPED)
+
+
+class Effects(Commands):
+    def doubts(self, status, command, **scenario):
+        """The doubts by their IDs."""
+        self.write({**RAFT, **scenario})
+        options = ["--seeds", "1..3", "--jobs", "1"] if command == "fuzz" else []
+        (result,) = json.loads(self.call(command, "s.json", *options, "--json", status=status).stdout)["results"]
+        return {each["id"]: each for each in result["doubts"]}
+
+    def test_a_fault_that_touches_nothing_is_undecided(self):
+        for fault, why in [
+            ({"isolate": "n4", "for": "1s"}, "the partition lost no message"),
+            ({"cut": "c1<->c2", "for": "1s"}, "the cut lost no message"),
+            ({"pause": "leader", "for": "0s"}, '"for" is 0s'),
+            ({"degrade": "servers<->servers", "loss": 0, "for": "1s"}, "no message"),
+            ({"delay": "servers<->servers", "by": "0s", "for": "1s"}, "change nothing"),
+            ({"slow": "n1", "factor": 1, "for": "1s"}, "change nothing"),
+            ({"flaky": "n1", "probability": 0, "for": "1s"}, "lost no message"),
+            ({"crash": "n4", "for": "1s"}, "takes no part"),
+            ({"clock_jump": "n4", "by": "1s"}, "takes no part"),
+            ({"disk_stall": "n4", "for": "1s"}, "synced nothing"),
+            ({"disk_full": "n4", "for": "1s"}, "wrote nothing"),
+            ({"disk_rot": "n1"}, "never restarted"),
+        ]:
+            with self.subTest(fault):
+                doubts = self.doubts(4, "run", faults=[{"id": "idle", "at": "1s", **fault}])
+                self.assertIn(why, doubts["fault:idle"]["reason"])
+                self.assertIn("evidence.faults", doubts)
+
+    def test_an_instant_restart_and_overlapping_losses_are_effects(self):
+        self.doubts(0, "run", faults=[{**CRASH, "for": "0s"}])
+        losses = [{"cut": "servers<->n1"}, {"isolate": "n1"}, {"drop": "servers<->n1"}, {"drop": "all<->n1"}]
+        self.doubts(0, "run", faults=[{"at": "1s", "for": "1s", **each} for each in losses])
+
+    def test_a_change_of_members_or_of_the_load_is_evidence(self):
+        self.doubts(0, "fuzz", faults=[{"at": "2s", "op": "add_server n4"}])
+        self.doubts(0, "fuzz", faults=[{"at": "2s", "load": "kv", "rate": "60/s", "for": "1s"}])
+        doubt = self.doubts(4, "fuzz", faults=[{"at": "2s", "op": "put x 1"}])["evidence.faults"]
+        self.assertNotIn('add "faults"', doubt["remedy"])
+        self.assertIsNone(doubt["seed"])  # one run would pass
+
+    def test_limits_without_faults_ask_about_the_good_case(self):
+        self.doubts(0, "fuzz", expect={"stats": {"kv.ops.ok": ">= 1"}})
+
+    def test_a_campaign_needs_a_seed_that_has_each_fault(self):
+        rare = {"id": "rare", "chance": 0.000001, "at": "2s", "pause": "n2", "for": "10ms"}
+        self.doubts(0, "run", faults=[CRASH, rare])
+        self.assertIn('"chance"', self.doubts(4, "fuzz", faults=[CRASH, rare])["fault:rare"]["reason"])
+        never = {"id": "never", "chance": 0.5, "when": "n1.term > 1000", "pause": "n2", "for": "10ms"}
+        self.assertIn("never fired", self.doubts(4, "fuzz", faults=[CRASH, never])["fault:never"]["reason"])
+
+    def test_a_scripted_operation_has_to_succeed_unless_it_expects_otherwise(self):
+        operation = {"id": "move", "at": "2s", "op": "transfer n4"}
+        for place in (lambda each: {"faults": [each]}, lambda each: {"steps": [{**each, "client": "c9"}]},
+                      lambda each: {"workload": [KV, {"clients": "admin", "ops": [each]}]}):
+            with self.subTest(place(operation)):
+                self.assertIn("`transfer n4`", self.doubts(4, "run", **place(operation))["script:move"]["reason"])
+                self.doubts(0, "run", **place({**operation, "expect": "fail | unknown | open"}))
+
+    def test_an_unknown_node_in_a_command_is_refused(self):
+        for command in ("add_server m4", "set_voters n1 n2 m4"):
+            self.write({**RAFT, "faults": [{"at": "2s", "op": command}]})
+            self.assertRegex(self.call("run", "s.json", status=2).stderr, 'unknown node "m4".*did you mean "n4"')
+
+    def test_a_command_needs_no_workload_and_no_client(self):
+        for command in ("run", "fuzz"):
+            self.doubts(0, command, system={"kind": "placement", "nodes": 5, "algorithm": "ring"}, workload=[],
+                        faults=[{"at": "1s", "op": "leave n2"}])
+
+    def test_a_lock_may_be_held_to_the_end(self):
+        self.doubts(0, "run", duration="120s", faults=[{"at": "30s", "crash": "holder"}],
+                    system={"kind": "session-lock", "nodes": 3, "recipe": "revision", "ttl": "15s", "renew": "5s"},
+                    workload=[{"kind": "locks", "clients": 3, "job": "1h", "think": "1s", "keys": 1, "timeout": "1h"}])
 
 
 if __name__ == "__main__":

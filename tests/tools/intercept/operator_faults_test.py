@@ -73,9 +73,9 @@ class Restarts(ImageRuns):
             with self.subTest(restart):
                 faults = [{"at": "1s", "for": "2s", **restart}]
                 faults += [{"every": "2s", "times": 2, **each} for each in others]
-                result = self.passes(IDLE, faults=faults, budget="none")
+                result = self.result(IDLE, 4, faults=faults, budget="none")
                 self.assertEqual([(each["fired"], each["skipped"]) for each in result["faults"]],
-                                 [(1, 0)] + [(1, 1)] * len(others))
+                                 [(1, 0), (1, 1), (0, 2), (1, 1), (0, 2), (0, 2)])  # it has no sockets or files
 
     def test_a_new_command_stays(self) -> None:
         for restart in RESTARTS:
@@ -148,7 +148,8 @@ class Restarts(ImageRuns):
         self.passes(system, duration="15s", budget="none", faults=[crash])
         self.violates("programs.comes_back", system, duration="15s", budget="none", faults=[broken])
         for other in [{"cut": "n1->n2", "stays": True}, {"at": "1s", "disk_wipe": "n1"}]:
-            self.passes(system, duration="15s", budget="none", faults=[broken, other])
+            self.passes(system, duration="15s", budget="none", faults=[broken, other],
+                        check=["programs", "!unchecked.fault"])
 
 
 class Dns(ImageRuns):
@@ -160,7 +161,8 @@ class Dns(ImageRuns):
                             ({"dns_fail": "d", "error": "nxdomain"}, "unknown 0"), ({"dns_stale": "d"}, "10.0.0.1 0"),
                             ({"dns_fail": "d", "error": "timeout"}, "again 10"), ({"dns_fail": "n2"}, "10.1.0.1 0")]:
             with self.subTest(fault):
-                self.passes(system, duration="40s", faults=[{"of": "n1", "for": "15s", **fault}, move])
+                self.passes(system, duration="40s", faults=[{"of": "n1", "for": "15s", **fault}, move],
+                            check=["programs", "!unchecked.fault"])
                 self.assertEqual(self.printed("d"), ["10.1.0.2 0", line, "10.1.0.1 0"])
 
 

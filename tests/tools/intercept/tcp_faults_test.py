@@ -55,7 +55,7 @@ class TcpFaults(ScenarioRuns):
                 "drivers": {name: self.python(name, CLIENT + code) for name, code in drivers.items()}}
 
     def seen(self, system: dict, *faults: dict, **rest: object) -> list[list[str]]:
-        self.passes(system, faults=faults, check=["programs.runs_on"], **rest)
+        self.passes(system, faults=faults, check=["programs.runs_on", "!unchecked.fault", "!evidence.faults"], **rest)
         return [line.split() for line in re.findall(r"saw (.*)", (self.directory / "s.log").read_text())]
 
     def test_the_seed_chooses_one_connection_to_reset_at_both_ends(self):

@@ -26,8 +26,8 @@ struct ResultParts {
     return std::tie(events, nodes, times, keys, index, reason);
   }
   static auto of(sim::FaultReport& x) {
-    auto& [id, fired, skipped, is_owed, started, counted_before] = x;
-    return std::tie(id, fired, skipped, is_owed, started, counted_before);
+    auto& [id, fired, skipped, is_owed, started, counted_before, is_idle] = x;
+    return std::tie(id, fired, skipped, is_owed, started, counted_before, is_idle);
   }
   static auto of(sim::ExpectationReport& x) {
     auto& [what, expected, actual, ok, published, source, advice] = x;
@@ -54,8 +54,8 @@ struct ResultParts {
     return std::tie(name, kind, reason, remedy);
   }
   static auto of(Obligation& x) {
-    auto& [id, met, level, doubt, can_dismiss, cause] = x;
-    return std::tie(id, met, level, doubt, can_dismiss, cause);
+    auto& [id, met, level, doubt, can_dismiss, cause, needs_batch] = x;
+    return std::tie(id, met, level, doubt, can_dismiss, cause, needs_batch);
   }
   static auto of(Remarks& x) {
     auto& [warnings, last_lines, signature, doubts, evidence, obligations, clues, failed_tests] = x;

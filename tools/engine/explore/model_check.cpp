@@ -30,8 +30,8 @@ struct ModelCheckParts {
     return std::tie(name, kind, reason, remedy);
   }
   static auto of(Obligation& x) {
-    auto& [id, met, level, doubt, can_dismiss, cause] = x;
-    return std::tie(id, met, level, doubt, can_dismiss, cause);
+    auto& [id, met, level, doubt, can_dismiss, cause, needs_batch] = x;
+    return std::tie(id, met, level, doubt, can_dismiss, cause, needs_batch);
   }
   static auto of(SearchScope& x) {
     auto& [seed, start, order, depth, size, terms, budget, instant_disks, operations, checked, unchecked, merging] = x;

@@ -117,8 +117,10 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
                     .simulated_ns = run.simulated.count(),
                     .digest = run.digest};
   for (const sim::ClaimReport& claim : run.claims) record.claims.push_back(counts_of(plan, run, claim));
-  for (const sim::FaultReport& fault : run.faults)
-    record.faults.push_back({fault.id, fault.fired, fault.skipped, fault.is_owed});
+  for (const sim::FaultReport& fault : run.faults) {
+    const std::uint64_t idle = fault.is_idle ? fault.fired : 0;
+    record.faults.push_back({fault.id, fault.fired - idle, fault.skipped + idle, fault.is_owed});
+  }
   record.measurements.measure(std::array{&run});
   for (const sim::ExpectationReport& each : run.expectations) record.measurements.note(each);
   add_failure(plan, run, record);

@@ -54,8 +54,10 @@ std::string_view json_reason(const Json::exception& error) {
 Json json_of(const Obligation& obligation) {
   if (obligation.met > 0) return obligation.id;
   const Doubt& doubt = obligation.doubt;
-  return Json::array({obligation.id, name_of(obligation.level), doubt.name, doubt.kind, doubt.reason, doubt.remedy,
-                      obligation.can_dismiss, obligation.cause});
+  Json json = Json::array({obligation.id, name_of(obligation.level), doubt.name, doubt.kind, doubt.reason, doubt.remedy,
+                           obligation.can_dismiss, obligation.cause});
+  if (obligation.needs_batch) json.push_back(true);
+  return json;
 }
 
 Obligation read_obligation(const Json& json, std::uint64_t met) {
@@ -65,7 +67,8 @@ Obligation read_obligation(const Json& json, std::uint64_t met) {
           stored_level(json.at(1)),
           {json.at(2), enum_numbered<DoubtKind>(json.at(3)), json.at(4), json.at(5)},
           json.at(6),
-          json.at(7)};
+          json.at(7),
+          json.size() > 8 && json.at(8).get<bool>()};
 }
 
 Json json_of(const std::vector<Remarks::Output>& outputs) {

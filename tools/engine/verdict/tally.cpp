@@ -48,7 +48,7 @@ ObligationTally tally_of(const Obligation& obligation, std::optional<std::uint64
           .doubt = obligation.doubt,
           .can_dismiss = obligation.can_dismiss,
           .cause = obligation.cause,
-          .seed = seed};
+          .seed = obligation.needs_batch ? std::nullopt : seed};
 }
 
 /// The lowest is the best example.

@@ -162,7 +162,7 @@ std::vector<Endpoint> Machine::listeners() const {
 }
 
 bool Machine::writes_back() const {
-  return !disk_.faults.has(DiskFault::Kind::lie, {}) && !disk_.faults.has(DiskFault::Kind::stall, {});
+  return !disk_.faults.is_active(DiskFault::Kind::lie) && !disk_.faults.is_active(DiskFault::Kind::stall);
 }
 
 void Machine::on_time(Monotonic now, Wall wall) {

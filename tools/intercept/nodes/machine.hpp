@@ -36,6 +36,10 @@ class Machine final : public NodeMachine {
   [[nodiscard]] bool is_terminated() const override { return terminations_ > 0; }
   void begin_fault(const MachineFault& fault) override;
   void end_fault(std::uint64_t key) override;
+  [[nodiscard]] bool has_applied_disk_fault(std::uint64_t key) const override { return disk_.faults.has_applied(key); }
+  [[nodiscard]] bool has_applied_fault(std::uint64_t key) const override {
+    return dns_faults_->has_applied(key) || middlebox_->has_applied(key);
+  }
   [[nodiscard]] bool is_impaired() const override;
   [[nodiscard]] bool is_ready() const override { return program_ && passes_readiness_check(); }
 

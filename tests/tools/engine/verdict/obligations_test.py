@@ -151,10 +151,10 @@ class BuiltInSystems(Commands):
 
     def test_a_workload_that_its_chance_leaves_out(self):
         name = self.write({**RAFT, "runs": 2, "workload": [{**RAFT["workload"][0], "chance": 0.0001}]})
-        for words in (("run",), ("fuzz", "--seeds=2")):
-            result = self.result(4, *words, name)
-            self.assertEqual([each["id"] for each in result["doubts"]], ["evidence.load"])
-            self.assertIn(("workload:kv", "waived"), [(each["id"], each["state"]) for each in result["obligations"]])
+        result = self.result(4, "run", name)
+        self.assertEqual([each["id"] for each in result["doubts"]], ["evidence.load"])
+        self.assertIn(("workload:kv", "waived"), [(each["id"], each["state"]) for each in result["obligations"]])
+        self.assertEqual(self.open_ids(4, "fuzz", name, "--seeds=2"), {"evidence.load", "workload:kv"})
 
     def test_an_invariant_that_never_has_a_value_to_compare(self):
         def scenario(timeout):
@@ -217,6 +217,7 @@ class UnmodifiedBinaries(Commands):
     def test_a_template_s_faults_need_no_leader(self):
         scenario = json.loads((self.directory / "misspelled-field.json").read_text())
         scenario["check"] = ["ring"]
+        scenario["faults"][-1]["chance"] = 1
         scenario["faults"] += [{"id": name, "chance": 1, "every": "300ms", "pause": name, "for": "10ms"}
                                for name in ("leader", "holder")]
         done = self.orrery("fuzz", self.write(scenario), "--seeds=1")
@@ -312,6 +313,8 @@ class GeneratedScenarios(Commands):
             for result in results:
                 for each in result["obligations"]:
                     each.get("unmet", {}).pop("file", None)
+                    if each["id"] == "fault:maybe":  # only a campaign counts the seeds that leave it out
+                        each.update(runs_unmet=None, unmet=None)
             with self.subTest(kind=kind, scenario=scenario):
                 self.assertEqual(len({each.returncode for each in done}), 1)
                 self.assertEqual(results[0], results[1])

@@ -112,6 +112,7 @@ std::vector<std::string> DiskFaults::begin(const DiskFault& fault, Picker& luck)
   std::vector<std::string> harmed;
   const auto note = [&](std::string_view what, const Sector& sector) {
     harmed.push_back(fmt::format("{} the sector at {} of {}", what, sector.at, places_.name_of(sector.path)));
+    if (fault.kind != Kind::error) applied_.insert(fault.key);
   };
   switch (fault.kind) {
     case Kind::rot:
@@ -134,6 +135,7 @@ std::vector<std::string> DiskFaults::begin(const DiskFault& fault, Picker& luck)
       }
       break;
     case Kind::wipe:
+      if (!files_of(fault).empty()) applied_.insert(fault.key);
       wipe(fault);
       break;
     default: {
@@ -151,13 +153,27 @@ void DiskFaults::end(std::uint64_t key) {
   if (found != lasting_.end()) lasting_.erase(found);
 }
 
+template <class Matches>
+bool DiskFaults::apply(Matches matches) const {
+  bool any = false;
+  for (const Lasting& each : lasting_) {
+    if (!matches(each)) continue;
+    applied_.insert(each.fault.key);
+    any = true;
+  }
+  return any;
+}
+
+bool DiskFaults::is_active(DiskFault::Kind kind) const {
+  return std::ranges::any_of(lasting_, [&](const Lasting& each) { return each.fault.kind == kind; });
+}
+
 bool DiskFaults::has(DiskFault::Kind kind, const std::string& path) const {
-  return std::any_of(lasting_.begin(), lasting_.end(),
-                     [&](const Lasting& each) { return each.fault.kind == kind && is_about(each.fault, path); });
+  return apply([&](const Lasting& each) { return each.fault.kind == kind && is_about(each.fault, path); });
 }
 
 bool DiskFaults::fails(FailingCalls calls, const std::string& path) const {
-  return std::any_of(lasting_.begin(), lasting_.end(), [&](const Lasting& each) {
+  return apply([&](const Lasting& each) {
     return each.fault.kind == DiskFault::Kind::error && each.fault.calls == calls && is_about(each.fault, path);
   });
 }
@@ -166,7 +182,9 @@ const Spread& DiskFaults::sync_time(const std::string& path) const {
   const auto slow = std::find_if(lasting_.rbegin(), lasting_.rend(), [&](const Lasting& each) {
     return each.fault.kind == DiskFault::Kind::slow && is_about(each.fault, path);
   });
-  return slow == lasting_.rend() ? sync_ : slow->fault.sync;
+  if (slow == lasting_.rend()) return sync_;
+  applied_.insert(slow->fault.key);
+  return slow->fault.sync;
 }
 
 int DiskFaults::write_error(const std::string& path, std::uint64_t growth) {
@@ -193,7 +211,7 @@ bool DiskFaults::has_unreadable() const {
 
 bool DiskFaults::is_unreadable(const std::string& path, std::uint64_t from, std::uint64_t count) const {
   const ino_t file = number_of(path);
-  return std::any_of(lasting_.begin(), lasting_.end(), [&](const Lasting& each) {
+  return apply([&](const Lasting& each) {
     return std::any_of(each.unreadable.begin(), each.unreadable.end(),
                        [&](const Sector& sector) { return sector.is_within(file, from, count); });
   });

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -24,6 +25,10 @@ class DiskFaults {
   /// Injects the fault. Returns a description of each sector that it damaged.
   std::vector<std::string> begin(const DiskFault& fault, Picker& luck);
   void end(std::uint64_t key);
+
+  [[nodiscard]] bool is_active(DiskFault::Kind kind) const;
+  /// Whether a fault with this key has damaged a file, or has decided the answer to one of the questions below.
+  [[nodiscard]] bool has_applied(std::uint64_t key) const { return applied_.contains(key); }
 
   [[nodiscard]] bool has(DiskFault::Kind kind, const std::string& path) const;
   [[nodiscard]] bool fails(FailingCalls calls, const std::string& path) const;
@@ -51,6 +56,9 @@ class DiskFaults {
     std::vector<Sector> unreadable;
   };
 
+  /// Whether any lasting fault matches. Those that do count as applied.
+  template <class Matches>
+  [[nodiscard]] bool apply(Matches matches) const;
   [[nodiscard]] bool is_about(const DiskFault& fault, const std::string& path) const;
   /// All regular files that the fault applies to, sorted by path.
   [[nodiscard]] std::vector<std::string> files_of(const DiskFault& fault) const;
@@ -64,6 +72,7 @@ class DiskFaults {
   std::uint64_t size_ = 0;
   std::uint64_t used_ = 0;  // an upper bound on the bytes in use; recounted when the disk appears full
   std::vector<Lasting> lasting_;
+  mutable std::set<std::uint64_t> applied_;  // keys
 };
 
 }  // namespace orrery::programs

@@ -42,6 +42,11 @@ Monotonic Middlebox::next_time() const {
   return next;
 }
 
+void Middlebox::note_idle_limits(const ConnectionId& connection) {
+  for (const MachineFault& limit : idle_limits_)
+    if (covers_peer(limit, connection)) applied_.insert(limit.key);
+}
+
 void Middlebox::drop_idle_connections(const Tcp& tcp, Monotonic now) {
   const auto has_expired = [&](const auto& each) { return expiry_of(each.first, each.second) <= now; };
   for (const auto& each : last_segment_)
@@ -54,7 +59,10 @@ std::vector<ConnectionId> Middlebox::update(std::vector<ConnectionId> establishe
   drop_idle_connections(tcp, now);
   std::erase_if(established, [this](const ConnectionId& each) { return has_dropped(each); });
   if (std::exchange(has_new_fault_, false) && !idle_limits_.empty())
-    for (const ConnectionId& connection : established) last_segment_.try_emplace(connection, now);
+    for (const ConnectionId& connection : established) {
+      last_segment_.try_emplace(connection, now);
+      note_idle_limits(connection);
+    }
 
   std::vector<ConnectionId> to_reset;
   for (const MachineFault& fault : std::exchange(resets_, {})) {
@@ -65,6 +73,7 @@ std::vector<ConnectionId> Middlebox::update(std::vector<ConnectionId> establishe
     const ConnectionId victim = candidates[fault.seed % candidates.size()];
     std::erase(established, victim);
     to_reset.push_back(victim);
+    applied_.insert(fault.key);
     hits_.push_back({victim.peer, "reset"});
   }
   return to_reset;
@@ -73,6 +82,7 @@ std::vector<ConnectionId> Middlebox::update(std::vector<ConnectionId> establishe
 bool Middlebox::forwards(const ConnectionId& connection, Monotonic now) {
   if (has_dropped(connection)) return false;
   if (!idle_limits_.empty()) last_segment_[connection] = now;
+  note_idle_limits(connection);
   return true;
 }
 
@@ -81,6 +91,7 @@ std::optional<std::size_t> Middlebox::truncates(const ConnectionId& connection, 
       std::ranges::find_if(truncations_, [&](const MachineFault& each) { return covers_peer(each, connection); });
   if (fault == truncations_.end()) return std::nullopt;
   const std::size_t kept = fault->seed % size;
+  applied_.insert(fault->key);
   truncations_.erase(fault);
   hits_.push_back({connection.peer, fmt::format("reset after {} of {} bytes", kept, size)});
   return kept;

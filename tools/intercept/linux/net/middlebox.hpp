@@ -43,10 +43,13 @@ class Middlebox {
   /// For a segment whose sender is not known: whether a connection with its number was dropped.
   [[nodiscard]] bool may_have_dropped(const Segment& incoming) const;
   [[nodiscard]] std::vector<Hit> take_hits() { return std::exchange(hits_, {}); }
+  /// Whether the fault with this key has met a connection. For an idle limit that includes one that was kept alive.
+  [[nodiscard]] bool has_applied(std::uint64_t key) const { return applied_.contains(key); }
 
  private:
   /// When a connection is dropped if it stays idle; max: never.
   [[nodiscard]] Monotonic expiry_of(const ConnectionId& connection, Monotonic last_segment) const;
+  void note_idle_limits(const ConnectionId& connection);
   void drop_idle_connections(const Tcp& tcp, Monotonic now);
 
   std::vector<MachineFault> resets_;       // until the next update()
@@ -55,6 +58,7 @@ class Middlebox {
   std::map<ConnectionId, Monotonic> last_segment_;  // kept only while there are idle limits
   std::set<ConnectionId> dropped_;
   std::vector<Hit> hits_;
+  std::set<std::uint64_t> applied_;
   bool has_new_fault_ = false;
 };
 

@@ -79,6 +79,7 @@ DnsFaults::Impact DnsFaults::next_impact(const std::set<NodeId>& nodes) {
   Impact impact;
   for (auto& [fault, addresses, lookups] : active_) {
     if (!affects_name_of(fault, nodes)) continue;
+    applied_.insert(fault.key);
     if (fault.kind == MachineFault::Kind::dns_fail) impact.error = fault.error;
     if (fault.kind != MachineFault::Kind::dns_slow) continue;
     const auto choice = static_cast<std::uint32_t>(fault.seed == 0 ? 0 : mix(fault.seed, ++lookups));

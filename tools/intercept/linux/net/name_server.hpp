@@ -55,6 +55,8 @@ class DnsFaults {
   /// `nodes`: those that the name stands for.
   [[nodiscard]] Impact next_impact(const std::set<NodeId>& nodes);
   [[nodiscard]] std::optional<IpAddress> stale_address(NodeId node) const;
+  /// Whether the fault with this key has met a lookup.
+  [[nodiscard]] bool has_applied(std::uint64_t key) const { return applied_.contains(key); }
 
  private:
   struct Active {
@@ -63,6 +65,7 @@ class DnsFaults {
     std::uint64_t lookups = 0;
   };
   std::vector<Active> active_;  // the oldest first
+  std::set<std::uint64_t> applied_;
 };
 
 struct DnsResponse {

@@ -54,10 +54,12 @@ Value first_keys(std::uint32_t count) {
 void declare_operator(System& system) {
   system.operations.insert(
       system.operations.end(),
-      {{"members", "members COUNT KEYS",
-        "the client `operator` adds or removes nodes until there are COUNT members, then asks for the owners of KEYS "
-        "keys",
-        parse_members},
+      {change_operation<ChangeMembers>({"members", "members COUNT KEYS",
+                                        "the client `operator` adds or removes nodes until there are COUNT members, "
+                                        "then asks for the owners of KEYS "
+                                        "keys",
+                                        parse_members},
+                                       0),
        {"inventory", "inventory", "the client `operator` asks every node what it stores", parse_inventory}});
   system.records.insert(system.records.end(), {&type_of<ChangeMembers>(), &type_of<TakeInventory>()});
   system.facts.push_back({&type_of<Unanswered>(), "retries a request to the nodes that have not responded",
