@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/plan/doubts.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/run/run.hpp"
 #include "sim/world/world.hpp"
@@ -29,6 +30,5 @@ struct ObligationCollector {
 [[nodiscard]] inline std::string id_of(const ClaimReport& claim) {
   return obligation_id(topics::property, claim.info.name);
 }
-[[nodiscard]] bool breaks_something(const Action& action);
 
 }  // namespace orrery::sim

@@ -10,6 +10,7 @@
 #include "sim/driver/conflicts.hpp"
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/fault_kinds.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -19,6 +20,11 @@ bool is_only_check(const ObligationCollector& run, const ClaimReport& claim) {
     return &each != &claim && !each.ignored && each.checks > 0 && each.info.kind != ClaimKind::sometimes &&
            !contains(run.plan.system->generic_claims, each.info.name);
   });
+}
+
+/// And no limit says what else the scenario asks about.
+bool has_one_client(const Plan& plan) {
+  return plan.streams.size() == 1 && plan.scripts.empty() && plan.expect.statistics.empty();
 }
 
 }  // namespace
@@ -31,8 +37,12 @@ bool list_missing_situation(ObligationCollector& run, const ClaimReport& claim, 
   Situation situation = is_history ? Situation{claim.info.name, plan.system->history.call} : *declared;
   // Without an evaluation, the caller knows more: the checker gave up, or a script has no use for the property.
   if (claim.checks == 0 && (situation.call != nullptr || plan.streams.empty())) return false;
-  const bool is_campaign = plan.is_fuzzed() || (plan.runs > 1 && std::ranges::any_of(plan.faults, breaks_something));
-  const bool is_all_evidence = is_history && run.result.remarks.evidence.faults_fired > 0 && is_only_check(run, claim);
+  const bool is_campaign =
+      plan.is_stress_test() || (plan.runs > 1 && std::ranges::any_of(plan.faults, breaks_something));
+  // Faults were meant to test something. Without the situation they test nothing, or nothing that any seed could fail.
+  const bool is_all_evidence =
+      run.result.remarks.evidence.faults_fired > 0 &&
+      (is_history ? is_only_check(run, claim) : situation.call != nullptr && has_one_client(plan));
   if (!is_named && !is_all_evidence && (!is_campaign || situation.only_if_named)) return false;
 
   std::string id = id_of(claim);
@@ -53,10 +63,11 @@ bool list_missing_situation(ObligationCollector& run, const ClaimReport& claim, 
              })) {
     return false;
   }
-  run.list
-      .count(std::move(id), 0, doubts::property,
-             fmt::format("{}, so {} could not have failed", situation.missing, claim.info.name), situation.remedy)
-      .cause = run.lack_of_load();
+  Obligation& own = run.list.count(std::move(id), 0, doubts::property,
+                                   fmt::format("{}, so {} could not have failed", situation.missing, claim.info.name),
+                                   situation.remedy);
+  own.cause = run.lack_of_load();
+  own.needs_batch = !is_named && !is_all_evidence;
   return true;
 }
 

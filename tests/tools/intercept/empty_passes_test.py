@@ -263,7 +263,8 @@ class BadInput(ScenarioRuns):
         ):
             self.assertIn('did you mean "broken"', self.refuses(system, **rest))
         result = self.result(
-            system, 4, check=["!defaults", {"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
+            system, 4,
+            check=["!defaults", {"id": "p", "never": "fact Logged[what==broken] or fact Logged[what==leader]"}]
         )
         self.assertIn("no program printed anything", " ".join(result["warnings"]))
 

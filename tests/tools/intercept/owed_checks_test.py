@@ -44,7 +44,8 @@ class OwedChecks(ImageRuns):
         for kind, reply, keys, warns in [("sharded-kv", "Answer", 1, True), ("sharded-kv", "Answer", 64, False),
                                          ("raft", "Reply", 1, False)]:
             self.write({"kind": kind, "client_timeout": "20ms"}, duration="5s", faults=[{"at": "1s", "drop": reply}],
-                       workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}], check=["!defaults", "linearizable"])
+                       workload=[{"kind": "kv", "clients": 4, "rate": "200/s", "keys": keys}],
+                       check=["!defaults", "linearizable"])
             self.assertEqual("linearizability is undecided" in self.call("run", "s.json", status=None), warns)
 
     def test_a_final_check_does_not_excuse_a_driver_that_was_never_answered(self) -> None:

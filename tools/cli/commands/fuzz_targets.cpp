@@ -41,7 +41,7 @@ sim::CampaignRole role_in_directory(const scenario::Scenario& scenario, const si
   const bool has_driver =
       plan.system->runs_programs && std::ranges::any_of(plan.nodes, [](const auto& node) { return !node.server; });
   const bool has_faults =
-      std::ranges::any_of(plan.faults, sim::breaks_something) || other_seeds_have(sim::topics::fault);
+      std::ranges::any_of(plan.faults, sim::counts_as_fault) || other_seeds_have(sim::topics::fault);
   const bool has_load =
       !plan.streams.empty() || plan.system->workloads.empty() || has_driver || other_seeds_have(sim::topics::workload);
   return has_faults && has_load ? sim::CampaignRole::stress : sim::CampaignRole::good_case;
