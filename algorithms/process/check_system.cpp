@@ -201,6 +201,7 @@ class Check {
       };
       if (!std::ranges::all_of(measure.reports, is_declared, &MeasureSpec::Report::fact) ||
           !std::ranges::all_of(measure.releases, is_declared) ||
+          (measure.start.fact != nullptr && !is_declared(measure.start.fact)) ||
           (measure.reports.empty() && !is_declared(measure.fact))) {
         fail("the statistic \"{}\" measures an undeclared fact", measure.name);
         continue;

@@ -36,12 +36,18 @@ struct MeasureSpec {
     const Type* fact;
     NodeId (*subject)(const Message& fact);
   };
+  /// The fact with which a node begins the time that a value measures. Until the node reports that value, it is open.
+  struct Start {
+    const Type* fact = nullptr;
+    bool (*counts)(const Message& fact) = nullptr;  ///< null: every such fact does
+    bool ends_with_operation = false;               ///< it is open for as long as that client's operation is instead
+  };
   std::string name;   ///< family, dot, words
   std::string about;  ///< what it tells, in a few words
   Kind kind{};
   const Type* fact = nullptr;  ///< all but vacancy need it
   std::string field{};         ///< of the fact; total and value need it
-  std::string role{};          ///< vacancy
+  std::string role{};          ///< vacancy; of a value: it is open while this role is vacant and no such fact has come
   std::string subject{};       ///< the field that names the node it is about: of delay, spread, gap, a value over time
   Subject whose = Subject::any;
   /// delay, spread, gap: counted in so many of this option, a duration, one that has begun as a whole.
@@ -49,6 +55,7 @@ struct MeasureSpec {
   std::string title{};            ///< for axes and legends, in a few words of plain English; empty: `about` will do
   std::vector<Report> reports{};  ///< count, delay: in place of `fact` and `subject`
   std::vector<const Type*> releases{};  ///< takeover: the facts with which a node gives up what their field names
+  Start start{};                        ///< value
 };
 
 /// The names of the three statistics of the record of service, which every system has, followed by `more`.

@@ -46,6 +46,7 @@ struct Service {
   const DoubtSpec& (*suspicion_of)(const Recovery& finding) = nullptr;
   /// What the system knows about why the requests of a client fail, or with no_node those of any. May return nothing.
   std::function<std::string(NodeId client)> explain{};
+  ServiceRecord unanswered{};  ///< further requests that are still waiting, which only measurements count
 };
 
 /// A second base class for a Judge.

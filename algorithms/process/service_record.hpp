@@ -27,7 +27,8 @@ enum class RequestResult : std::uint8_t {
   contended,  ///< another client had what it asked for
   refused,    ///< the system said no, as it may do in a conflict
   failed,     ///< an error or a timeout
-  waiting     ///< it has no result yet
+  waiting,    ///< it has no result yet
+  not_begun   ///< it is due, but its client is busy; only measurements have these
 };
 
 /// A value whose copies share what they have in common.
@@ -38,6 +39,8 @@ class ServiceRecord {
     Duration ended{};  ///< while it is waiting: the present time
     std::uint32_t source = 0;
     RequestResult result{};
+    Duration queued{};   ///< how much of that time it waited for its own client
+    Duration timeout{};  ///< how long its client waits for a result; 0 if that is unknown
   };
 
   /// The number of the source, which is added if it is new.

@@ -26,9 +26,10 @@ class MeasureRecorder {
   void after(const World& world, const Director::Happening& happening);
   /// Call for each fact of an event, after after().
   void on_fact(const World& world, NodeId by, const Message& fact);
-  /// By name. A vacancy or takeover that still lasts counts as long as it has lasted.
-  [[nodiscard]] std::map<std::string, Measurement> measurements(Duration now) const;
-  /// One of them, by its place in System::measures.
+  /// By name, with all that has not ended as a lower bound.
+  [[nodiscard]] std::map<std::string, Measurement> measurements(const World& world) const;
+  /// One of them for a condition, by its place in System::measures. Of what has not ended, it has only vacancies and
+  /// takeovers.
   [[nodiscard]] Measurement measurement(std::size_t index, Duration now) const;
   /// How often it has occurred, if it is counted. O(1).
   [[nodiscard]] std::optional<std::int64_t> count_of(std::size_t index) const;
@@ -39,6 +40,12 @@ class MeasureRecorder {
     bool down = false;
     bool was_reported = false;   // delay: since it last came back, so it may be suspected already when it goes down
     std::optional<Duration> at;  // delay: it went down, and no fact has told yet; spread: the first fact since
+  };
+  /// A value whose MeasureSpec::Start has come.
+  struct Begun {
+    NodeId node;
+    Duration at{};
+    OperationId operation{};
   };
   struct Series {
     Chunked<Measurement::Occurrence> occurrences;
@@ -52,7 +59,10 @@ class MeasureRecorder {
     std::vector<Since> subjects;     // delay, spread, gap: by node
     std::map<std::pair<NodeId, NodeId>, std::optional<Duration>> pairs;  // gap: the last fact of whom about whom
     Takeovers takeovers;
+    std::vector<Begun> begun;  // value: the latest of each node
   };
+  void add_unfinished(const World& world, std::size_t index, Measurement& measurement) const;
+  static void take_start(const MeasureSpec& spec, Series& series, const World& world, NodeId by, const Message& fact);
   static void take(const MeasureSpec& spec, Series& series, const World& world, NodeId by, const Message& fact);
   static void take_since(const MeasureSpec& spec, Series& series, Duration now, NodeId by, NodeId subject);
   static void take_hold(const MeasureSpec& spec, Series& series, const World& world, NodeId by, const Message& fact);

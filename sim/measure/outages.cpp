@@ -38,7 +38,7 @@ std::vector<Wait> waits_of(std::vector<ServiceRecord::Request> requests, Duratio
     waits.push_back({*begin, served});
     begin.reset();
   }
-  if (begin) waits.push_back({*begin, end});
+  if (begin) waits.push_back({*begin, end, true});
   return waits;
 }
 
@@ -51,7 +51,8 @@ Measurement outages_of(const std::vector<Wait>& waits, const Chunked<Duration>& 
 
   Measurement measurement{.kind = Measurement::Kind::stretches, .unit = Unit::time, .by_node = {}, .occurrences = {}};
   for (const Wait* const wait : outages)
-    measurement.occurrences.push_back({wait->begin, (wait->end - wait->begin).count()});
+    measurement.occurrences.push_back({wait->begin, (wait->end - wait->begin).count(), no_node,
+                                       wait->is_open ? SampleState::open : SampleState::ended});
   return measurement;
 }
 

@@ -14,6 +14,7 @@ namespace orrery::sim {
 struct Wait {
   Duration begin{};
   Duration end{};
+  bool is_open = false;  ///< no success has ended it
   bool operator==(const Wait&) const = default;
 };
 

@@ -51,11 +51,12 @@ StatisticSpec spec_of(const MeasureSpec& measure) {
         "run's first success does not, unless a fault has started by its end",
         Kind::samples, "outage"},
        {"service.failed",
-        "for each run, the fraction of completed operations that did not succeed: errors, timeouts and refusals",
+        "for each run, the fraction of operations that did not succeed: errors, timeouts and refusals. One that has no "
+        "result when the run ends has failed if it has outlasted its timeout",
         Kind::told, "failed operations"},
        {"service.latency",
         "for each successful operation of any client, the time from when it was due to its response. That includes "
-        "the time that it was queued at a busy client",
+        "the time that it was queued at a busy client. One that has no result when the run ends is a lower bound",
         Kind::samples, "latency"},
        {"facts.FACT", "how many times a process emitted this fact (a marker that reports an event)", Kind::counter,
         "FACT"},

@@ -55,10 +55,6 @@ struct MeasuredWorkload {
 /// The measure of the system that has this name; its number of measures: none has.
 [[nodiscard]] std::size_t measure_called(const System& system, std::string_view name);
 
-/// The measurement that has, for each time of `statistic` that never ended, how long it had lasted: an outage or a
-/// takeover at the end of the run, or a failure that nobody detected. A run without any has no such measurement.
-[[nodiscard]] inline std::string unfinished_name(const std::string& statistic) { return statistic + ".unfinished"; }
-
 /// Whether it is a duration, in nanoseconds.
 [[nodiscard]] bool is_time_statistic(std::string_view statistic);
 /// Whether what was not seen counts as 0: it is no latency.

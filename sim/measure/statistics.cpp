@@ -76,18 +76,33 @@ StatisticName parse_statistic(std::string_view name) {
   return result;
 }
 
+std::vector<Measurement::Occurrence> Measurement::counted(Duration after) const {
+  std::vector<Occurrence> result;
+  for (Occurrence each : occurrences) {
+    const std::int64_t before = std::max(Duration(0), after - each.at).count();
+    if (before > 0 && (kind != Kind::stretches || each.value <= before)) continue;
+    each.value -= before;
+    result.push_back(each);
+  }
+  const auto has_ended = [](const Occurrence& each) { return each.state == SampleState::ended; };
+  if (kind == Kind::stretches || std::ranges::all_of(result, has_ended)) return result;
+  std::vector<std::int64_t> ended;
+  for (const Occurrence& each : result)
+    if (has_ended(each)) ended.push_back(each.value);
+  if (ended.empty()) return result;
+  const auto median = ended.begin() + (std::ssize(ended) - 1) / 2;
+  std::ranges::nth_element(ended, median);
+  std::erase_if(result, [&](const Occurrence& each) { return !has_ended(each) && each.value <= *median; });
+  return result;
+}
+
 std::vector<std::int64_t> Measurement::samples(Duration after) const {
   std::vector<std::int64_t> result;
   switch (kind) {
     case Kind::samples:
-      for (const Occurrence& each : occurrences)
-        if (each.at >= after) result.push_back(each.value);
-      break;
     case Kind::stretches:
-      for (const Occurrence& each : occurrences) {
-        const std::int64_t before = std::max(Duration(0), after - each.at).count();
-        if (before == 0 || each.value > before) result.push_back(each.value - before);
-      }
+      result.reserve(occurrences.size());
+      for (const Occurrence& each : counted(after)) result.push_back(each.value);
       break;
     case Kind::shares:
       if (const auto share = single(after)) result.push_back(*share);

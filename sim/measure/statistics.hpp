@@ -39,6 +39,20 @@ inline constexpr std::int64_t count_unit = 1'000'000;
 /// What a written number is multiplied by to be compared with a figure.
 [[nodiscard]] constexpr std::int64_t scale_of(Unit unit) { return unit == Unit::time ? 1 : count_unit; }
 
+/// How far a time or a request had come when the run ended. Unless it had ended, its value is a lower bound.
+enum class SampleState : std::uint8_t {
+  ended,
+  abandoned,  ///< it will neither end nor grow, like the time to detect a failure that is over
+  open,
+  not_begun,  ///< it is due, and waits for its client
+};
+
+/// Something is in progress at the end of any run. It says more than that once it has lasted twice as long as the
+/// longest that ended: by chance, it often lasts a little longer.
+[[nodiscard]] constexpr bool is_overdue(std::int64_t so_far, std::int64_t longest_ended) {
+  return so_far > 2 * longest_ended;
+}
+
 /// What one run measured of one statistic.
 struct Measurement {
   enum class Kind : std::uint8_t {
@@ -51,12 +65,16 @@ struct Measurement {
     Duration at{};           ///< when it began
     std::int64_t value = 0;  ///< counts: 1, or by how much
     NodeId whose = no_node;  ///< counts by node: whom it counts for
+    SampleState state = SampleState::ended;  ///< shares: one that has not ended is 0, and may become 1
   };
   Kind kind = Kind::samples;
   Unit unit = Unit::count;
   std::vector<NodeId> by_node;  ///< counts: one for each of these; empty: one for the run
   std::vector<Occurrence> occurrences;
 
+  /// The occurrences at `after` or later that are samples. Of Kind::samples, an unfinished one is left out unless it is
+  /// above the median of the finished ones, because it has only just begun. REQUIRES: samples or stretches.
+  [[nodiscard]] std::vector<Occurrence> counted(Duration after) const;
   /// Of what came at `after` or later.
   [[nodiscard]] std::vector<std::int64_t> samples(Duration after) const;
   /// How often it occurred.

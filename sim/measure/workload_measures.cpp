@@ -2,40 +2,46 @@
 #include "sim/measure/workload_measures.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <vector>
 
 #include "sim/measure/outages.hpp"
+#include "sim/measure/pool.hpp"
+#include "sim/measure/request_measures.hpp"
 
 namespace orrery::sim {
 namespace {
 
 using Records = std::vector<const OperationRecord*>;
 
-bool is_ok(const OperationRecord& record) { return record.done && record.outcome == Outcome::ok; }
-
-Measurement latency_of(const Records& records, Duration OperationRecord::*since) {
-  Measurement measurement;
-  measurement.unit = Unit::time;
-  for (const OperationRecord* record : records)
-    if (is_ok(*record))
-      measurement.occurrences.push_back({record->invoked, (record->finished - record->*since).count(), record->client});
-  return measurement;
-}
-
-Measurement unavailable_of(const Records& records, Duration end, const Chunked<Duration>& fault_starts) {
+/// Without the time that they were queued.
+std::vector<ServiceRecord::Request> invoked_requests(const World& world, const Records& records) {
   std::vector<ServiceRecord::Request> requests;
   requests.reserve(records.size());
-  for (const OperationRecord* record : records) requests.push_back(request_of(*record, end));
-  return outages_of(waits_of(std::move(requests), end), fault_starts);
+  for (const OperationRecord* record : records)
+    requests.emplace_back(request_of(world, *record)).asked = record->invoked;
+  return requests;
 }
 
-Measurement goodput_of(const Records& records) {
+std::vector<ServiceRecord::Request> due_requests(const World& world, const Records& records,
+                                                 std::string_view workload) {
+  std::vector<ServiceRecord::Request> requests;
+  requests.reserve(records.size());
+  for (const OperationRecord* record : records) requests.push_back(request_of(world, *record));
+  for (std::uint32_t i = 0; i < world.setup().streams.size(); ++i)
+    if (world.setup().streams[i].workload == workload)
+      std::ranges::copy(queued_requests(world, i), std::back_inserter(requests));
+  return requests;
+}
+
+/// The figure as the run's only sample.
+Measurement summary_of(const Measurement& latency, Summary summary) {
+  const Pool pool = pool_of(latency, Duration(0));
   Measurement measurement;
-  measurement.kind = Measurement::Kind::shares;
-  measurement.unit = Unit::share;
-  for (const OperationRecord* record : records)
-    if (record->done) measurement.occurrences.push_back({record->invoked, is_ok(*record) ? 1 : 0, record->client});
+  measurement.unit = Unit::time;
+  if (const std::optional<std::int64_t> figure = pool.figure(summary))
+    measurement.occurrences.push_back({{}, *figure, no_node, pool.may_grow() ? SampleState::open : SampleState::ended});
   return measurement;
 }
 
@@ -79,20 +85,17 @@ std::optional<Measurement> measured(const Plan& plan, const World& world, std::s
     if (record.stream < plan.streams.size() && plan.streams[record.stream].workload == workload)
       records.push_back(&record);
   }
-  if (what == "latency") return latency_of(records, &OperationRecord::invoked);
-  if (what == "response") return latency_of(records, &OperationRecord::due);
-  if (what == "unavailable") return unavailable_of(records, world.now(), fault_starts);
-  if (what == "goodput") return goodput_of(records);
+  if (what == "latency") return latency_of(invoked_requests(world, records));
+  if (what == "latency.max_ns") return summary_of(latency_of(invoked_requests(world, records)), Summary::max);
+  if (what == "latency.mean_ns") return summary_of(latency_of(invoked_requests(world, records)), Summary::mean);
+  if (what == "response") return latency_of(due_requests(world, records, workload));
+  if (what == "unavailable") return outages_of(waits_of(invoked_requests(world, records), world.now()), fault_starts);
+  if (what == "goodput") return fraction_of(due_requests(world, records, workload), true);
   if (what == "retries_per_request") return retries_of(records);
   return std::nullopt;
 }
 
 }  // namespace
-
-ServiceRecord::Request request_of(const OperationRecord& operation, Duration now) {
-  if (!operation.done) return {operation.invoked, now, 0, RequestResult::waiting};
-  return {operation.invoked, operation.finished, 0, is_ok(operation) ? RequestResult::served : RequestResult::failed};
-}
 
 std::map<std::string, Measurement> workload_measures(const Plan& plan, const World& world,
                                                      const Chunked<Duration>& fault_starts) {

@@ -5,14 +5,11 @@
 #include <map>
 #include <string>
 
-#include "algorithms/process/service_record.hpp"
 #include "sim/measure/statistics.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/world/world.hpp"
 
 namespace orrery::sim {
-
-[[nodiscard]] ServiceRecord::Request request_of(const OperationRecord& operation, Duration now);
 
 /// By name: latency, goodput and unavailability, and those that the plan expects or draws. REQUIRES: the world keeps
 /// its history. Complexity: operations for each name; what a system says of lost writes is its own.

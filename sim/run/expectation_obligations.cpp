@@ -1,9 +1,6 @@
 // Whether a limit was kept is decided elsewhere. Here it only has to have been checked.
 #include "sim/run/expectation_obligations.hpp"
 
-#include <array>
-#include <limits>
-#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -13,7 +10,6 @@
 #include <fmt/ranges.h>
 
 #include "sim/driver/scenario_driver.hpp"
-#include "sim/language/number_test.hpp"
 #include "sim/language/words.hpp"
 #include "sim/measure/statistic_names.hpp"
 #include "sim/run/expected_statistics.hpp"
@@ -32,35 +28,22 @@ class ExpectationObligations {
   }
 
  private:
-  /// Whether its only samples had not ended, and are still below the limit.
-  [[nodiscard]] bool is_still_open(const Expectation::Statistic& statistic, const StatisticName& name) const {
-    const std::array runs{&std::as_const(result_)};
-    const std::vector<std::int64_t> unfinished = unfinished_of(runs, name).samples;
-    const std::optional<NumberTest> test = read_number_test(statistic.test);
-    return test && test->last < std::numeric_limits<std::int64_t>::max() && name.summary != Summary::count &&
-           !unfinished.empty() && unfinished.back() <= test->last && unfinished == pool_of(runs, name).samples;
-  }
-
   void list_limits() {
-    const RunResult* const run = &result_;
-    for (const Expectation::Statistic& statistic : plan_.expect.statistics) {
-      const StatisticName name = parse_statistic(statistic.name);
-      std::string id = obligation_id(topics::limit, statistic.name);
-      if (needs_all_runs(statistic) && plan_.batch != Batch::declared)
-        list_.count(std::move(id), 0, doubts::limit,
-                    fmt::format("the limit on {} is about all runs of the scenario together, and was not checked",
-                                statistic.name),
-                    "check it with `run`, without --seed");
-      else if (is_still_open(statistic, name))
-        list_.count(std::move(id), 0, doubts::limit,
-                    fmt::format("{} has a limit, but the run ended before all that it measures had", statistic.name),
-                    R"(use a longer "duration")");
-      else
+    for (const Expectation::Statistic& limit : plan_.expect.statistics) {
+      std::string id = obligation_id(topics::limit, limit.name);
+      const Pool pool = pool_for_limit(result_, limit);
+      if (can_check_limit(plan_, limit))
         list_
-            .count(std::move(id), pool_of(std::span(&run, 1), name).samples.size(), doubts::limit,
-                   fmt::format("{} has a limit, but no sample", statistic.name),
+            .count(std::move(id), pool.samples.size(), doubts::limit,
+                   fmt::format("{} has a limit, but no sample", limit.name),
                    "add the load or the faults that it measures")
             .cause = run_.stalled;
+      else
+        list_.count(
+            std::move(id), 0, doubts::limit,
+            fmt::format("the limit on {} is about all runs of the scenario together, and was not checked{}", limit.name,
+                        plan_.is_fuzzed() ? "" : "; this run has " + check_limit(limit, pool).actual),
+            "check it with `run`, without --seed");
     }
   }
 

@@ -149,11 +149,6 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
     }
   if (part) return reports;
   for (ExpectationReport& report : judge_statistics_of_run(plan, result)) reports.push_back(std::move(report));
-  if (plan.is_only_run()) {
-    const RunResult* const only = &result;
-    for (ExpectationReport& report : judge_statistics_over_runs(plan, std::span(&only, 1)))
-      reports.push_back(std::move(report));
-  }
   for (const auto& [expression, test] : expect.state) {
     bool ok = true;
     std::string actual;

@@ -1,5 +1,4 @@
-// Expected statistics: whether the figures of one run, or of all runs of a plan together, are what a scenario expects
-// or agree with what somebody published.
+// The statistics of finished runs by their names, and what a scenario's `expect.stats` makes of them.
 #pragma once
 
 #include <cstdint>
@@ -9,34 +8,23 @@
 #include <string>
 #include <vector>
 
-#include "sim/measure/statistics.hpp"
+#include "sim/measure/limits.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/run/run.hpp"
 
 namespace orrery::sim {
 
-/// Whether a test can only be judged on all runs together, as that of a mean can. An upper limit on a maximum, a lower
-/// limit on a minimum and a test without a summary hold if they hold for each run.
-[[nodiscard]] bool needs_all_runs(const Expectation::Statistic& statistic);
-
-/// Tests that each run must pass by itself.
-[[nodiscard]] std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const RunResult& run);
-
-/// Tests of summaries (`web.latency.max`) over all runs together, and those against published values. A name that
-/// is no measurement but one number a run is summed up over the runs.
-[[nodiscard]] std::vector<ExpectationReport> judge_statistics_over_runs(const Plan& plan,
-                                                                        std::span<const RunResult* const> runs);
-
-/// What all runs have measured of one statistic, in ascending order; a number that each run has once is one sample of
-/// it.
-struct Pool {
-  std::vector<std::int64_t> samples;
-  Unit unit = Unit::count;
-};
+/// A number that each run has once is one sample.
 [[nodiscard]] Pool pool_of(std::span<const RunResult* const> runs, const StatisticName& name);
+/// What one run contributes to a limit.
+[[nodiscard]] Pool pool_for_limit(const RunResult& run, const Expectation::Statistic& limit);
+/// Whether the runs that are added up with this plan's run are those that the limit is about.
+[[nodiscard]] bool can_check_limit(const Plan& plan, const Expectation::Statistic& limit);
 
-/// Likewise, how long those times had lasted that never ended: see unfinished_name().
-[[nodiscard]] Pool unfinished_of(std::span<const RunResult* const> runs, const StatisticName& name);
+/// An unchecked limit is not a missed expectation, but a doubt.
+[[nodiscard]] ExpectationReport report_of_limit(const Expectation::Statistic& limit, const LimitCheck& check);
+/// The limits that one run must meet by itself. Those are all of them if it is the scenario's only run.
+[[nodiscard]] std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const RunResult& run);
 
 /// A figure and what it is in: nanoseconds, or millionths of a number.
 struct Figure {

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "sim/driver/scenario_driver.hpp"
+#include "sim/driver/services.hpp"
 #include "sim/language/words.hpp"
 
 namespace orrery::sim {
@@ -78,8 +79,13 @@ class ServiceObligations {
 }  // namespace
 
 void list_service_obligations(ObligationCollector& run) {
-  for (const ServiceReport& service : driver_of(run.world).recovery().reports(run.world, faults_of(run.world)))
+  const RecoveryWatch& watch = driver_of(run.world).recovery();
+  for (ServiceReport& service : watch.reports(run.world, faults_of(run.world))) {
+    if (service.recovery.state == State::recovered && watch.have_faults_begun())
+      if (const auto backlog = growing_backlog(run.world, service.property))
+        service.recovery = {State::fails_anyway, *backlog};  // as for any overload, another seed may show recovery
     ServiceObligations(run).list(service);
+  }
 }
 
 }  // namespace orrery::sim

@@ -255,4 +255,18 @@ std::uint64_t Clients::backlog(const Node& client, std::uint32_t stream, Duratio
   return jobs_in(setup, current_slot - next_slot) + (slot_time(stream, current_slot) <= last ? 1 : 0);
 }
 
+std::vector<Duration> Clients::queued_since(const Node& client, std::uint32_t stream, Duration now) const {
+  const StreamSetup& setup = setup_->streams[stream];
+  const Stream& state = (*streams_)[stream];
+  std::vector<Duration> times;
+  std::uint64_t slot = next_job(setup, state.next_slot);
+  for (std::uint64_t left = setup.spec->skips ? 0 : backlog(client, stream, now); left > 0; --left) {
+    const auto slots_before = static_cast<std::int64_t>(jobs_in(setup, slot - state.pace.first_slot));
+    if (std::ranges::find(setup.left_out, slot) == setup.left_out.end())
+      times.push_back(std::min(now, state.pace.base + (slots_before + 1) * state.pace.interval));
+    slot += slots_per_job(setup);
+  }
+  return times;
+}
+
 }  // namespace orrery::sim

@@ -55,6 +55,8 @@ class Clients {
   }
   /// How many slots of an open stream are due, and wait for the client to finish an operation.
   [[nodiscard]] std::uint64_t backlog(const Node& client, std::uint32_t stream, Duration now) const;
+  /// For each of those: the end of its slot, by which it was due, or `now`. This makes no random choice.
+  [[nodiscard]] std::vector<Duration> queued_since(const Node& client, std::uint32_t stream, Duration now) const;
   /// By operation id, from 1. Empty without WorldSetup::keep_history.
   [[nodiscard]] const Chunked<OperationRecord>& history() const { return history_; }
 

@@ -198,6 +198,10 @@ class World final : public WorldView, private PartListener {
   [[nodiscard]] std::uint64_t waiting_operations(std::uint32_t stream) const {
     return clients_.backlog(nodes_[setup_->streams[stream].client], stream, now_);
   }
+  /// Since when each of those has been due, at the latest.
+  [[nodiscard]] std::vector<Duration> queued_since(std::uint32_t stream) const {
+    return clients_.queued_since(nodes_[setup_->streams[stream].client], stream, now_);
+  }
   /// How the operations of this stream's workload have ended recently.
   [[nodiscard]] const RecentEnds& recent_ends(std::uint32_t stream) const { return clients_.recent_ends(stream); }
   [[nodiscard]] const Chunked<OperationRecord>& history() const { return clients_.history(); }

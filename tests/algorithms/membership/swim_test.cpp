@@ -37,9 +37,8 @@ TEST_CASE("delays are counted from the crash, periods as whole ones") {
                                                       "swim.false_positives": 0}})");
   const auto result = sim::run(plan, 1);
   CHECK(end_of_members(result) == "pass");
-  const sim::RunResult* const all[] = {&result};
-  const auto reports = sim::judge_statistics_over_runs(plan, all);
-  CHECK(reports.size() == 3);
+  const auto reports = sim::judge_statistics_of_run(plan, result);
+  CHECK(reports.size() == 4);
   for (const sim::ExpectationReport& report : reports) {
     CAPTURE(report.what);
     CHECK(report.ok);
@@ -54,8 +53,7 @@ TEST_CASE("news of a crash spreads from the first who suspects it then, whatever
   const auto result = sim::run(plan, 1);
   CHECK(end_of_members(result) == "pass");
   CHECK(reached(result, "swim.refutation"));
-  const sim::RunResult* const all[] = {&result};
-  for (const sim::ExpectationReport& report : sim::judge_statistics_over_runs(plan, all)) {
+  for (const sim::ExpectationReport& report : sim::judge_statistics_of_run(plan, result)) {
     CAPTURE(report.what);
     CHECK(report.ok);
   }

@@ -36,7 +36,8 @@ TEST_CASE("a wait begins at a success if another request is in progress") {
 }
 
 TEST_CASE("a wait without a success lasts until the end") {
-  CHECK(waits_of({served(0, 1), failed(5, 6)}, seconds(30)) == std::vector{wait_from(0, 1), wait_from(5, 30)});
+  CHECK(waits_of({served(0, 1), failed(5, 6)}, seconds(30)) ==
+        std::vector{wait_from(0, 1), Wait{seconds(5), seconds(30), true}});
 }
 
 TEST_CASE("each fault has one outage, even if the next fault's is longer and begins just before that") {

@@ -192,12 +192,13 @@ RunResult run_with(std::int64_t plain, std::vector<std::int64_t> times, std::opt
 
 ExpectationReport judged(const std::string& name, const std::string& test, const std::vector<RunResult>& runs,
                          std::optional<Expectation::Statistic::Published> published = {}) {
-  Plan plan;
-  plan.expect.statistics.push_back({name, test, std::move(published)});
-  std::vector<const RunResult*> all;
-  for (const RunResult& run : runs) all.push_back(&run);
-  const auto reports = judge_statistics_over_runs(plan, all);
-  return reports.empty() ? judge_statistics_of_run(plan, runs.front()).at(0) : reports.at(0);
+  const Expectation::Statistic limit{name, test, std::move(published)};
+  Pool pool;
+  for (const RunResult& run : runs) pool.join(pool_for_limit(run, limit));
+  const LimitCheck check = check_limit(limit, pool);
+  ExpectationReport report = report_of_limit(limit, check);
+  report.ok = check.state == LimitState::met;
+  return report;
 }
 
 }  // namespace
@@ -217,7 +218,8 @@ TEST_CASE("figures over all runs pass their tests, and say what they are") {
   CHECK(judged("plain.mean", "4.5..5.5", runs).ok);
   CHECK(judged("plain.max", "6", runs).ok);
   CHECK_FALSE(judged("plain.max", "< 3s", runs).ok);  // a number is no duration
-  CHECK(judged("plain", "4", runs).ok);               // each run by itself
+  CHECK(judged("plain", "4..6", runs).ok);            // each run by itself
+  CHECK(judged("plain", "4", runs).actual == "6");
   report = judged("other_ns.max", "< 10ms", runs);
   CHECK_FALSE(report.ok);
   CHECK(report.actual == "not measured");

@@ -24,8 +24,10 @@ class Kept6dbf2c02(Kept0640210):
         report = self.report_like("report.json", *arguments, status=1)
         for key in ("seeds_run", "events", "verdict", "sometimes", "failures"):
             self.assertEqual(report[key], kept[key], key)
-        for key in ("outcomes", "evidence", "faults", "claims", "obligations", "measurements"):
+        for key in ("outcomes", "evidence", "faults", "claims", "obligations"):
             self.assertEqual(report["results"][0][key], kept["results"][0][key], key)
+        for now, then in zip(report["results"][0]["measurements"], kept["results"][0]["measurements"], strict=True):
+            self.assertEqual({key: now[key] for key in then}, then)
 
     def test_the_scenario_passes(self) -> None:
         self.assertEqual(self.run_scenario("scenario.json#right")["verdict"], "passed")

@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/check_system.hpp"
-#include "sim/run/expected_statistics.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
@@ -190,8 +189,6 @@ Report begin_report(const std::vector<scenario::Scenario>& scenarios) {
     for (const ClaimInfo& claim : claims_of(*each.plan.system))
       if (!claim.reached_by.empty()) tally.reached_by.emplace(claim.name, claim.reached_by);
     for (const std::string& point : coverage_points_of(*each.plan.system)) tally.coverage_points[point] = 0;
-    for (const sim::Expectation::Statistic& statistic : each.plan.expect.statistics)
-      if (sim::needs_all_runs(statistic)) tally.not_judged.push_back(statistic.name);
     report.scenarios.push_back(std::move(tally));
   }
   return report;

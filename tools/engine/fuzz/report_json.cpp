@@ -89,15 +89,17 @@ Json json_of(const ScenarioTally& scenario, const tools::Tally& tally, std::uint
             {"failed", scenario.failed},
             {"outcomes", std::move(outcomes)},
             {"expects", scenario.expects},
-            {"not_judged", scenario.not_judged},
+            {"not_judged", Json::array()},
             {"claims", std::move(claims)},
             {"faults", std::move(faults)},
             {"events", scenario.events},
             {"simulated_ns", scenario.simulated_ns},
             {"digest", to_string(scenario.digest)}};
   tools::add_tally_json(tally, json);
+  for (const tools::Limit& limit : scenario.measurements.limits)
+    if (sim::depends_on_run_count(limit)) json["not_judged"].push_back(limit.name);
   if (!scenario.measurements.main.empty() || !scenario.measurements.limits.empty()) {
-    tools::add_measurements_json(scenario.measurements, json);
+    tools::add_measurements_json(scenario.measurements, tally.is_partial, json);
     json["samples"] = packed(scenario.measurements);
   }
   for (const tools::ListedObligation& each : tally.listed())
@@ -139,7 +141,6 @@ ScenarioTally read_scenario(const Json& json) {
   scenario.system = get<Text>(json, "system");
   scenario.mutants = get<Texts>(json, "mutants");
   scenario.expects = get<Texts>(json, "expects");
-  scenario.not_judged = get<Texts>(json, "not_judged");
   scenario.runs = get<Number>(json, "seeds_run");
   scenario.failed = get<Number>(json, "failed");
   for (std::size_t i = 0; i < scenario.outcomes.size(); ++i)
@@ -256,6 +257,7 @@ Json shortfalls_json(const std::vector<tools::Tally>& tallies) {
       if (kind == sim::topics::property)
         kind = tallies[i].claims.at(name).kind == ClaimKind::sometimes ? "sometimes" : "assertion";
       list.push_back({{"scenario", i}, {"kind", kind}, {"name", name}});
+      if (kind == sim::topics::limit) list.back()["seed"] = each.seed ? Json(*each.seed) : Json();
     }
   return list;
 }

@@ -1,14 +1,9 @@
 // The executor makes the runs in a child process, so that a crash in the code under test can be reported.
 #include "tools/engine/run/run_scenario.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
-#include <fmt/format.h>
-
-#include "sim/plan/doubts.hpp"
-#include "sim/run/expected_statistics.hpp"
 #include "tools/base/console/version.hpp"
 
 namespace orrery::tools {
@@ -24,22 +19,6 @@ void ScenarioRuns::add(const sim::Plan& own, sim::RunResult run) {
   const bool has_node = run.violation && run.violation->node != no_node;
   std::string node = has_node ? own.nodes.at(run.violation->node.value).name : "";
   runs.push_back({std::move(run), std::move(node)});
-}
-
-void ScenarioRuns::conclude() {
-  std::vector<const sim::RunResult*> all;
-  all.reserve(runs.size());
-  for (const SeededRun& run : runs) all.push_back(&run.result);
-  if (plan->runs > 1 && std::ranges::none_of(all, &sim::RunResult::cut_short))
-    limits = sim::judge_statistics_over_runs(*plan, all);
-  campaign::ScenarioTally& own = report.scenarios.front();
-  for (const sim::ExpectationReport& each : limits) {
-    own.measurements.note(each);
-    if (!each.ok)
-      own.add_disproved(sim::obligation_id(sim::topics::limit, each.what.substr(each.what.find(' ') + 1)),
-                        fmt::format("{}: expected {}, got {}", each.what, each.expected, each.actual));
-  }
-  tally = campaign::tally_of(report, 0);
 }
 
 std::optional<ScenarioRuns> run_scenario(const RunRequest& request) {

@@ -25,8 +25,8 @@ struct ScenarioRuns {
 
   /// `own` is the plan of the run's seed.
   void add(const sim::Plan& own, sim::RunResult run);
-  /// Checks the limits that are about all runs together, and takes the verdict. Call once, after the last add().
-  void conclude();
+  /// Takes the verdict. Call after the last add().
+  void conclude() { tally = campaign::tally_of(report, 0); }
 
   [[nodiscard]] const campaign::ScenarioTally& sum() const { return report.scenarios.front(); }
   [[nodiscard]] const sim::RunResult& first() const { return runs.front().result; }
@@ -35,7 +35,6 @@ struct ScenarioRuns {
   campaign::Report report{};  ///< of this scenario alone
   Tally tally{};              ///< from conclude()
   std::vector<SeededRun> runs{};
-  std::vector<sim::ExpectationReport> limits{};  ///< those about all runs together, if there are several
   std::optional<sim::PctReport> pct{};           ///< of the last run
   bool has_lost_run = false;                     ///< its process died, so only where and how is known
 };

@@ -33,10 +33,10 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
   const sim::Plan plan = campaign_plan(scenario, spec.seed);
   sim::Attempted attempted = tools::run_here(plan, spec);
   SeedRecord record = record_of(plan, position, attempted.result);
-  for (tools::MainMeasurement& each : record.measurements.main) {
-    each.samples = each.samples.rounded();
-    each.unfinished = each.unfinished.rounded();
-  }
+  record.measurements.round();
+  for (tools::Limit& limit : record.measurements.limits)
+    if (!spec.mutations.empty())
+      limit.pool.highest.seed = limit.pool.lowest.seed = limit.pool.most_open.seed = std::nullopt;
   record.coverage_points = coverage_of_run(plan, attempted.result);
   record.mutations = spec.mutations;
   record.features = std::move(attempted.features);

@@ -52,6 +52,40 @@ void add_doubt_about_elections(tools::Tally& scenario) {
                         .cause = sim::obligation_id(sim::topics::property, elections.property.name)});
 }
 
+/// A run that misses a limit by itself has failed already, and the obligation to check that limit is met.
+void conclude_limit(const tools::Limit& limit, const sim::LimitCheck& check, tools::Tally& tally) {
+  const std::string id = sim::obligation_id(sim::topics::limit, limit.name);
+  const ObligationLevel level = limit.is_dismissed ? ObligationLevel::waived : ObligationLevel::wanted;
+  const std::string doubt(sim::doubts::limit.name);
+  if (check.state == sim::LimitState::met || limit.state == sim::LimitState::missed) {
+    tally.obligations[id] = {.met = limit.pool.samples.size(), .runs_met = limit.pool.runs};
+  } else if (check.state == sim::LimitState::missed) {
+    tally.add_disproved(id, fmt::format("stat {}: expected {}, got {}{}", limit.name, sim::expected_text(limit),
+                                        check.actual, check.seed ? fmt::format(" (worst seed: {})", *check.seed) : ""));
+  } else if (tally.is_partial) {
+    tally.obligations[id] = {
+        .runs_unmet = limit.pool.runs,
+        .level = level,
+        .doubt = {doubt, DoubtKind::unexercised, limit.name + " is checked once all seeds have run"}};
+  } else if (tally.passing_runs > 0) {
+    tally.obligations[id] = {
+        .level = level, .doubt = {doubt, DoubtKind::unfinished, check.doubt, check.remedy}, .can_dismiss = true};
+  }
+  if (limit.state != sim::LimitState::missed) tally.obligations[id].seed = check.seed;
+}
+
+/// Several limits may share a name, so the worst result is written last.
+void conclude_limits(const ScenarioTally& scenario, tools::Tally& tally) {
+  using enum sim::LimitState;
+  if (!scenario.violates.empty()) return;
+  for (const sim::LimitState state : {met, unchecked, missed})
+    for (const tools::Limit& limit : scenario.measurements.limits) {
+      const sim::LimitCheck check = limit.check(tally.is_partial);
+      if (limit.pool.runs > 0 && (limit.state == missed ? met : check.state) == state)
+        conclude_limit(limit, check, tally);
+    }
+}
+
 }  // namespace
 
 tools::Tally tally_of_runs(const Report& report, std::uint64_t position) {
@@ -65,6 +99,7 @@ tools::Tally tally_of(const Report& report, std::uint64_t position) {
   tools::Tally tally = tally_of_runs(report, position);
   tally.is_partial = report.shard.of > 1 || report.interrupted || report.cut_short;
   if (report.require_sometimes && !tally.is_partial) expect_reachability(report.scenarios[position], tally);
+  conclude_limits(report.scenarios[position], tally);
   add_doubt_about_seeds(report, tally);
   add_doubt_about_elections(tally);
   return tally;

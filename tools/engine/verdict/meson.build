@@ -3,7 +3,6 @@ verdict_sources = files(
   'conclusion.cpp',
   'confidence.cpp',
   'coverage_points.cpp',
-  'distribution.cpp',
   'measurements.cpp',
   'packed_numbers.cpp',
   'raft_activity_tally.cpp',

@@ -16,6 +16,7 @@ constexpr std::string_view packed_letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghi
 constexpr unsigned letter_bits = 5;
 constexpr unsigned goes_on = 1U << letter_bits;
 constexpr std::uint8_t no_letter = 0xff;
+constexpr char second_part = '.';  // of packed measurements, which may end before it
 
 constexpr std::array<std::uint8_t, 256> values_of_letters = [] {
   std::array<std::uint8_t, 256> values{};
@@ -61,6 +62,34 @@ tools::Distribution unpack_distribution(Unpacker& numbers) {
   return {std::move(bins), max};
 }
 
+void pack_pool(std::string& text, const sim::Pool& pool) {
+  for (const std::uint64_t number :
+       {static_cast<std::uint64_t>(pool.unit), pool.runs, pool.open, pool.not_begun, pool.weight,
+        static_cast<std::uint64_t>(pool.sum.millions), static_cast<std::uint64_t>(pool.sum.rest),
+        static_cast<std::uint64_t>(pool.longest_ended), static_cast<std::uint64_t>(pool.is_rounded)})
+    pack(text, number);
+  for (const auto* each : {&pool.samples, &pool.unfinished, &pool.upper_bounds}) pack_distribution(text, *each);
+  for (const sim::RankedRun& run : {pool.most_open, pool.highest, pool.lowest}) {
+    pack(text, static_cast<std::uint64_t>(run.rank));
+    pack(text, run.seed ? 1U : 0U);
+    if (run.seed) pack(text, *run.seed);
+  }
+}
+
+sim::Pool unpack_pool(Unpacker& numbers) {
+  sim::Pool pool{.unit = enum_numbered<sim::Unit>(numbers.next())};
+  for (std::uint64_t* each : {&pool.runs, &pool.open, &pool.not_begun, &pool.weight}) *each = numbers.next();
+  for (std::int64_t* each : {&pool.sum.millions, &pool.sum.rest, &pool.longest_ended})
+    *each = static_cast<std::int64_t>(numbers.next());
+  pool.is_rounded = numbers.next() != 0;
+  for (auto* each : {&pool.samples, &pool.unfinished, &pool.upper_bounds}) *each = unpack_distribution(numbers);
+  for (sim::RankedRun* run : {&pool.most_open, &pool.highest, &pool.lowest}) {
+    run->rank = static_cast<std::int64_t>(numbers.next());
+    if (numbers.next() != 0) run->seed = numbers.next();
+  }
+  return pool;
+}
+
 }  // namespace
 
 void pack(std::string& text, std::uint64_t number) {
@@ -92,12 +121,17 @@ std::string packed(const tools::Measurements& measurements) {
     pack_distribution(text, each.unfinished);
   }
   for (const tools::Limit& limit : measurements.limits) pack(text, static_cast<std::uint64_t>(limit.state));
+  text += second_part;
+  for (const tools::MainMeasurement& each : measurements.main)
+    for (const std::uint64_t count : {each.open, each.not_begun}) pack(text, count);
+  for (const tools::Limit& limit : measurements.limits) pack_pool(text, limit.pool);
   return text;
 }
 
 tools::Measurements unpacked_measurements(std::string_view text) {
   tools::Measurements measurements;
-  Unpacker numbers(text);
+  const std::size_t end = text.find(second_part);
+  Unpacker numbers(text.substr(0, end));
   for (std::uint64_t count = numbers.next(); count > 0; --count) {
     tools::MainMeasurement& each = measurements.main.emplace_back();
     each.unit = enum_numbered<sim::Unit>(numbers.next());
@@ -106,6 +140,11 @@ tools::Measurements unpacked_measurements(std::string_view text) {
   }
   while (!numbers.at_end())
     measurements.limits.emplace_back().state = enum_numbered<tools::Limit::State>(numbers.next());
+  if (end == std::string_view::npos) return measurements;
+  numbers = Unpacker(text.substr(end + 1));
+  for (tools::MainMeasurement& each : measurements.main)
+    for (std::uint64_t* count : {&each.open, &each.not_begun}) *count = numbers.next();
+  for (tools::Limit& limit : measurements.limits) limit.pool = unpack_pool(numbers);
   return measurements;
 }
 

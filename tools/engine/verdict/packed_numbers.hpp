@@ -24,7 +24,7 @@ class Unpacker {
   std::string_view rest_;
 };
 
-/// The samples and the states of the limits, without any names.
+/// The samples, and the states and pools of the limits, without any names.
 [[nodiscard]] std::string packed(const tools::Measurements& measurements);
 /// Throws std::out_of_range.
 [[nodiscard]] tools::Measurements unpacked_measurements(std::string_view text);

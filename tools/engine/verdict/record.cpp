@@ -2,7 +2,6 @@
 #include "tools/engine/verdict/record.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
@@ -119,8 +118,7 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
   for (const sim::ClaimReport& claim : run.claims) record.claims.push_back(counts_of(plan, run, claim));
   for (const sim::FaultReport& fault : run.faults)
     record.faults.push_back({fault.id, fault.fired, fault.skipped, fault.is_owed});
-  record.measurements.measure(std::array{&run});
-  for (const sim::ExpectationReport& each : run.expectations) record.measurements.note(each);
+  record.measurements.measure(plan, run);
   add_failure(plan, run, record);
   return record;
 }

@@ -48,8 +48,6 @@ struct ScenarioTally : tools::Tally {
   std::vector<std::string> violates{};  ///< claims of which one has to fall in some seed; empty: none is expected to
   ShownTally shown{};                   ///< where one of them did, as expected
   std::map<std::string, std::string> reached_by{};  ///< by `sometimes` claim: what leads there, as ClaimInfo has it
-  std::vector<std::string>
-      not_judged;  ///< its limits on figures over all of its own runs, which a campaign cannot check
 
   std::uint64_t events = 0;
   std::int64_t simulated_ns = 0;
@@ -180,7 +178,8 @@ struct Report {
 [[nodiscard]] ScenarioTally empty_tally(const sim::Plan& plan);
 /// The sum of the runs of the scenario at this position, in which the failures of known groups do not count.
 [[nodiscard]] tools::Tally tally_of_runs(const Report& report, std::uint64_t position);
-/// That tally, with what only the campaign as a whole knows: whether all seeds have run, and what its options require.
+/// That tally, with what only the campaign as a whole knows: whether all seeds have run, whether the pooled samples
+/// meet the limits, and what its options require.
 [[nodiscard]] tools::Tally tally_of(const Report& report, std::uint64_t position);
 [[nodiscard]] std::vector<tools::Tally> tallies_of(const Report& report);
 

@@ -64,6 +64,7 @@ Service answer_service(const Config& config, const ClientAnswers* clients, const
   };
   if (clients == nullptr) return service;
   service.record = clients->record(world, now);
+  service.unanswered = clients->open_operations(world, now);
   service.suspicion_of = suspicion_of;
   return service;
 }

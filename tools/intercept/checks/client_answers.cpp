@@ -83,6 +83,8 @@ void ClientAnswers::follow(const Step& step) {
         sent(step, send->to, *segment);
   if (const Face* const face = step.after.get<Face>(); face != nullptr && askers_.contains(step.node))
     askers_.at(step.node).runs = face->runs;
+  if (asker != askers_.end() && (step.kind == EventKind::start || !asker->second.runs))
+    asker->second.last_stop = step.now;
   if (is_driver(step.node) && askers_.contains(step.node)) begin_waits(step, askers_.at(step.node));
 }
 
@@ -247,6 +249,15 @@ ServiceRecord ClientAnswers::record(const WorldView& world, Duration now) const 
       record.add({each.asked, each.ended, *numbers[each.source], each.result});
   for (const auto& [node, asker] : askers_)
     if (counts(node) && !is_disturbed(world, node)) add_open_requests(world, node, now, record);
+  return record;
+}
+
+ServiceRecord ClientAnswers::open_operations(const WorldView& world, Duration now) const {
+  ServiceRecord record;
+  for (const auto& [node, asker] : askers_)
+    for (const auto& [process, begun] : asker.invocations)
+      if (world.up(node) && asker.runs && begun.time >= asker.last_stop)
+        record.add({node, std::string(world.name(node)), begun.operation}, begun.time, now, RequestResult::waiting);
   return record;
 }
 

@@ -47,6 +47,8 @@ class ClientAnswers {
 
   /// The requests of the programs that have been answered at least once, and the entries of printed histories.
   [[nodiscard]] ServiceRecord record(const WorldView& world, Duration now) const;
+  /// The operations of printed histories that programs which still run have invoked and not completed.
+  [[nodiscard]] ServiceRecord open_operations(const WorldView& world, Duration now) const;
   /// For evidence: what went wrong last for `client`, or with no_node for any client. May be empty.
   [[nodiscard]] std::string last_trouble(const WorldView& world, NodeId client) const;
   /// The same for a failure signature. Empty for a built-in client.
@@ -103,6 +105,7 @@ class ClientAnswers {
     // By server. A client that then connects may only have been waiting for the port, so they are not recorded yet.
     std::map<NodeId, std::vector<Duration>> refused_connections;
     std::map<std::string, Invocation> invocations;  // of a printed history, by process
+    Duration last_stop = Duration::min();           // what it had invoked before then will never complete
     std::uint32_t failures = 0;                     // while no fault was active
     Duration first_failure{};
     Duration last_failure{};

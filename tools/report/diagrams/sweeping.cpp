@@ -163,18 +163,18 @@ void SweepCollector::add(std::span<const sim::RunResult* const> runs) {
 diagrams::SweepDistribution SweepCollector::distribution_of(std::span<const sim::RunResult* const> runs,
                                                             diagrams::SweepStatistic& statistic) const {
   const sim::StatisticName name = sim::parse_statistic(statistic.name);
-  sim::Pool pool = sim::pool_of(runs, name);
+  const sim::Pool pool = sim::pool_of(runs, name);
   diagrams::SweepDistribution distribution;
+  distribution.samples = pool.samples.values();
   for (const auto& each : published_.at(statistic.distributions.size())) {
     const sim::StatisticName theirs = sim::parse_statistic(each.name);
     if (theirs.base != name.base || theirs.after != name.after || !theirs.summary) continue;
-    const auto share = share_below(pool.samples, *theirs.summary, pool.unit);
+    const auto share = share_below(distribution.samples, *theirs.summary, pool.unit);
     const auto value = sim::read_number_test(each.test, sim::scale_of(pool.unit));
     if (share && value && value->first == value->last)
       distribution.published.push_back({std::string(name_of(*theirs.summary)), *share, value->first});
   }
-  for (std::int64_t& sample : pool.samples) sample *= sim::factor_of(pool.unit);
-  distribution.samples = std::move(pool.samples);
+  for (std::int64_t& sample : distribution.samples) sample *= sim::factor_of(pool.unit);
   if (!distribution.samples.empty()) statistic.is_time = pool.unit == sim::Unit::time;
   return distribution;
 }

@@ -35,9 +35,10 @@ std::string figure_cell(std::optional<std::int64_t> figure, sim::Unit unit) {
   return sim::text_of(number);
 }
 
-std::string limits_state(const std::vector<Limit>& limits) {
+std::string limits_state(const MeasuredRow& row) {
   for (const Limit::State state : {Limit::State::missed, Limit::State::unchecked, Limit::State::met})
-    if (std::ranges::count(limits, state, &Limit::state) > 0) return word_of(state);
+    for (const Limit& limit : row.measurements.limits)
+      if (limit.check(row.is_partial).state == state) return word_of(state);
   return "";
 }
 
@@ -66,13 +67,17 @@ std::string csv_of(std::span<const MeasuredRow> rows) {
   for (const std::string& name : names)
     for (const char* const figure : {".count", ".p50", ".p99", ".max", ".unfinished"})
       cells.push_back(text_cell(name + figure));
+  for (const std::string& name : names)
+    for (const char* const column : {".open", ".never_began", ".lower_bounds"})
+      cells.push_back(text_cell(name + column));
   std::string text;
   add_line(text, cells);
 
   for (const MeasuredRow& row : rows) {
     cells = {text_cell(row.file), text_cell(row.scenario), text_cell(row.variant)};
     for (const std::string& path : paths) cells.push_back(text_cell(row.setting(path).value_or("")));
-    cells.insert(cells.end(), {word_of(row.verdict), std::to_string(row.runs), limits_state(row.measurements.limits)});
+    cells.insert(cells.end(), {word_of(row.verdict), std::to_string(row.runs), limits_state(row)});
+    std::vector<std::string> last_cells;
     for (const std::string& name : names) {
       const auto found = std::ranges::find(row.measurements.main, name, &MainMeasurement::name);
       const MainMeasurement each = found == row.measurements.main.end() ? MainMeasurement() : *found;
@@ -80,7 +85,10 @@ std::string csv_of(std::span<const MeasuredRow> rows) {
       for (const auto figure : {each.samples.median(), each.samples.p99(), each.samples.max()})
         cells.push_back(figure_cell(figure, each.unit));
       cells.push_back(std::to_string(each.unfinished.size()));
+      last_cells.insert(last_cells.end(), {std::to_string(each.open), std::to_string(each.not_begun),
+                                           fmt::format("{}", fmt::join(each.lower_bounds(), " "))});
     }
+    cells.insert(cells.end(), last_cells.begin(), last_cells.end());
     add_line(text, cells);
   }
   return text;

@@ -21,6 +21,7 @@ struct MeasuredRow {
   bool has_violation = false;  ///< expected or not
   std::uint64_t runs = 0;
   Measurements measurements;
+  bool is_partial = false;  ///< as in the tally
 
   /// Its value of a swept path.
   [[nodiscard]] std::optional<std::string> setting(const std::string& path) const;

@@ -149,13 +149,19 @@ void write_tally(Paragraph& paragraph, const ShownRuns& result) {
 void write_operations(Paragraph& paragraph, const ShownRuns& result) {
   if (result.plan->streams.empty()) return;
   std::vector<std::string> parts;
-  for (const std::string_view outcome : outcome_names) {
-    std::int64_t count = 0;
+  const auto total = [&](std::string_view what) {
+    std::uint64_t count = 0;
     for (const auto& [name, value] : result.statistics)
-      if (name.ends_with(fmt::format(".ops.{}", outcome))) count += value;
-    if (count > 0) parts.push_back(fmt::format("{} {}", grouped(static_cast<std::uint64_t>(count)), outcome));
-  }
+      if (name.ends_with(fmt::format(".ops.{}", what))) count += static_cast<std::uint64_t>(value);
+    return count;
+  };
+  const auto add = [&](std::uint64_t count, std::string_view what) {
+    if (count > 0) parts.push_back(fmt::format("{} {}", grouped(count), what));
+  };
+  for (const std::string_view outcome : outcome_names) add(total(outcome), outcome);
   if (parts.empty()) parts.emplace_back("none completed");
+  add(total("invoked") - total("ok") - total("fail") - total("unknown"), "still open");
+  add(total("waiting"), "never began");
   std::int64_t slowest = 0;
   for (const auto& [name, value] : result.statistics)
     if (name.ends_with(".latency.max_ns")) slowest = std::max(slowest, value);
@@ -267,6 +273,7 @@ void write_expectations(Console& console, Paragraph& paragraph, const ShownRuns&
     std::string text = visible(fmt::format("{}: expected {}, got {}", each.what, each.expected, each.actual));
     if (!each.ok && each.runs_missed < result.tally.runs)
       text += fmt::format(" (in {} of {} runs, first with seed {})", each.runs_missed, result.tally.runs, each.seed);
+    if (each.is_pooled) text += fmt::format(" (worst seed: {})", each.seed);
     paragraph.line(each.ok ? "expected" : "unexpected", console.painted(each.ok ? Paint::good : Paint::bad, text));
     if (!each.advice.empty()) paragraph.deeper(visible(each.advice));
   }

@@ -115,17 +115,22 @@ std::vector<ShownExpectation> ShownRuns::expectations() const {
       if (same->ok) *same = {each, 0, run.result.seed};
       if (!each.ok) ++same->runs_missed;
     }
-  for (const sim::ExpectationReport& each : limits)
-    if (const auto same = find(each); same != all.end())  // each run has been held to a limit on a maximum already
-      same->actual = each.actual;
-    else
-      all.push_back({each, each.ok ? 0 : tally.runs, first().seed});
+  for (const Limit& limit : sum().measurements.limits) {
+    if (plan->runs == 1 || limit.pool.runs == 0) continue;
+    const sim::LimitCheck check = limit.check(false);
+    const sim::ExpectationReport pooled = sim::report_of_limit(limit, check);
+    if (const auto same = find(pooled); same == all.end())
+      all.push_back({pooled, pooled.ok ? 0 : tally.runs, check.seed.value_or(first().seed), !pooled.ok});
+    else if (sim::parse_statistic(limit.name).summary)  // each run has been held to a limit on a maximum already
+      same->actual = pooled.actual;
+  }
   return all;
 }
 
 std::optional<std::uint64_t> ShownRuns::seed_to_replay() const {
   if (!report.failures.empty()) return report.failures.front().seed;
-  return tally.verdict() == TestVerdict::violated ? std::nullopt : std::optional(first().seed);
+  const std::vector<ListedObligation> failed = tally.listed(ObligationState::failed);
+  return failed.empty() ? first().seed : failed.front().seed;
 }
 
 std::vector<Tally> tallies_of(std::span<const ShownRuns> results) {

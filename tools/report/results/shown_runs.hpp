@@ -18,6 +18,7 @@ namespace orrery::tools {
 struct ShownExpectation : sim::ExpectationReport {
   std::uint64_t runs_missed = 0;
   std::uint64_t seed = 0;  ///< of that run
+  bool is_pooled = false;  ///< all runs together have missed it, and `seed` is that of the worst
 };
 
 struct ShownRuns : ScenarioRuns {
@@ -30,7 +31,8 @@ struct ShownRuns : ScenarioRuns {
   /// Crashes, hangs and stuck steps: `seed 7: what happened`.
   [[nodiscard]] std::vector<std::string> failure_texts() const;
   [[nodiscard]] std::vector<ShownExpectation> expectations() const;
-  /// The first failed run's, else the first run's. Nothing if only all runs together fail.
+  /// The first failed run's, else the worst run's for a missed limit, else the first run's. Nothing if no run stands
+  /// out.
   [[nodiscard]] std::optional<std::uint64_t> seed_to_replay() const;
 
   std::vector<std::string> claims{};  ///< those of the tally, in the order of their declaration

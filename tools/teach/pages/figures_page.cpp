@@ -106,14 +106,14 @@ class Page {
 
  private:
   std::string rows_of(const scenario::Scenario& point, std::span<const sim::RunResult* const> runs) {
-    sim::Plan compared = point.plan;
-    std::erase_if(compared.expect.statistics, [](const Statistic& each) { return !is_compared(each); });
-    const std::vector<sim::ExpectationReport> reports = sim::judge_statistics_over_runs(compared, runs);
     std::string rows;
-    for (std::size_t i = 0; i < reports.size(); ++i) {
-      const Statistic& statistic = compared.expect.statistics[i];
+    for (const Statistic& statistic : point.plan.expect.statistics) {
+      if (!is_compared(statistic)) continue;
+      const sim::LimitCheck check =
+          sim::check_limit(statistic, sim::pool_of(runs, sim::parse_statistic(statistic.name)));
+      const bool is_met = check.state == sim::LimitState::met;
       ++figures_;
-      missed_ += reports[i].ok ? 0U : 1U;
+      missed_ += is_met ? 0U : 1U;
       std::string measured = "nothing";
       std::string off;
       if (const auto ours = sim::figure_over_runs(runs, sim::parse_statistic(statistic.name))) {
@@ -125,7 +125,7 @@ class Page {
           "<tr><td>{}</td><td>{}</td><td>{}</td><td title=\"{}\">{}</td><td class=\"{}\">{}</td><td>{}</td><td "
           "class=\"muted\">{}</td></tr>\n",
           escape_xml(point_words(point)), escape_xml(statistic.name), escape_xml(statistic.test),
-          escape_xml(reports[i].actual), escape_xml(measured), reports[i].ok ? "good" : "bad", off,
+          escape_xml(check.actual), escape_xml(measured), is_met ? "good" : "bad", off,
           allowed_text(*statistic.published), escape_xml(statistic.published->source));
     }
     return rows;

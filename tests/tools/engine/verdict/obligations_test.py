@@ -117,10 +117,10 @@ class BuiltInSystems(Commands):
 
     def test_a_limit_on_a_mean_needs_all_runs(self):
         mean = '--set=expect={"stats": {"raft.leaderless.mean": "< 500ms"}}'
-        self.assertEqual(self.open_ids(4, "fuzz", "failover-limit.json", "--seeds=2", mean),
-                         {"limit:raft.leaderless.mean"})
+        limit, = self.result(1, "fuzz", "failover-limit.json", "--seeds=2", mean)["limits"]
         replay = self.result(1, "run", "failover-limit.json", "--runs=2", mean)["reproduce"]
-        self.assertEqual(self.orrery(*shlex.split(replay)[1:]).returncode, 1)
+        self.assertIn(f"--seed {limit['seed']} ", replay)
+        self.assertEqual(self.open_ids(4, *shlex.split(replay)[1:]), {"limit:raft.leaderless.mean"})
 
     def test_a_statistic_without_a_sample(self):
         self.assertEqual(self.open_ids(4, "run", "isolated-leader.json", "--set=faults.cut.isolate=c1"),

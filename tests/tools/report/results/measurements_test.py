@@ -7,6 +7,7 @@ import csv
 import fractions
 import json
 import pathlib
+import random
 import subprocess
 import sys
 import tempfile
@@ -31,6 +32,21 @@ def percentile(samples, percent):
     return min(x for x in samples if 100 * sum(y <= x for y in samples) >= percent * len(samples))
 
 
+class Times:
+    """Times that have ended, and the lower bounds of those that have not."""
+
+    def __init__(self, ended, still_open, counts_young=False):
+        if ended and not counts_young:
+            still_open = [x for x in still_open if x > percentile(ended, 50)]
+        self.samples = ended + still_open
+        is_overdue = still_open and (not ended or max(still_open) > 2 * max(ended))
+        self.at_worst = ended + [float("inf")] * len(still_open) if is_overdue else self.samples
+
+
+def state_below(bound, lowest, highest):
+    return "missed" if lowest >= bound else "met" if highest < bound else "unchecked"
+
+
 class Trace:
     def __init__(self, path):
         self.records = [json.loads(line) for line in path.read_text().splitlines()[1:]]
@@ -44,23 +60,51 @@ class Trace:
     def fault_starts(self):
         return [r["t"] for r in self.where("fault", phase="start")]
 
-    def operations(self):
-        """(invoked, ended, outcome) of those that have ended."""
-        begun = {r["id"]: r["t"] for r in self.where("op", phase="invoke")}
-        return [(begun[r["id"]], r["t"], r["phase"]) for r in self.where("op") if r["phase"] != "invoke"]
+    def operations(self, end):
+        """(invoked, ended, outcome) of each. One that is `open` has lasted until the end."""
+        ends = {r["id"]: (r["t"], r["phase"]) for r in self.where("op") if r["phase"] != "invoke"}
+        return [(r["t"], *ends.get(r["id"], (end, "open"))) for r in self.where("op", phase="invoke")]
 
-    def outages(self):
-        """REQUIRES: the run begins and ends with a success."""
-        ends = {r["id"] for r in self.where("op") if r["phase"] != "invoke"}
-        operations = self.operations()
-        operations += [(r["t"], float("inf"), "open") for r in self.where("op") if r["id"] not in ends]
+    def latencies(self, end):
+        return Times(*([ended - asked for asked, ended, outcome in self.operations(end) if outcome == wanted]
+                       for wanted in ("ok", "open")))
+
+    def failed_millionths(self, end, timeout):
+        """The lowest and the highest that the fraction can be."""
+        times = [(ended - asked, outcome) for asked, ended, outcome in self.operations(end)]
+        slowest = max(time for time, outcome in times if outcome == "ok")
+        due = [(time, outcome) for time, outcome in times if outcome != "open" or time > 2 * slowest]
+        unknown = sum(outcome == "open" and time <= timeout for time, outcome in due)
+        not_ok = sum(outcome != "ok" for _, outcome in due)
+        return [10**6 * failed // len(due) for failed in (not_ok - unknown, not_ok)]
+
+    def outages(self, end):
+        """REQUIRES: there is a success before the first fault."""
+        operations = self.operations(end)
         successes = sorted({ended for _, ended, outcome in operations if outcome == "ok"})
+        last_end = max(ended for _, ended, _ in operations)
         waits = [(max(last, min(asked for asked, ended, _ in operations if ended > last)), following)
-                 for last, following in zip(successes, successes[1:])]
+                 for last, following in zip(successes, [*successes[1:], last_end]) if following > last]
         starts = self.fault_starts()
-        periods = [(0, float("inf")), *zip(starts, [*starts[1:], float("inf")])]
-        longest = {max(waits, key=lambda wait: min(wait[1], until) - max(wait[0], start)) for start, until in periods}
-        return [end - begin for begin, end in longest]
+        longest = set()
+        for start, until in [(0, float("inf")), *zip(starts, [*starts[1:], float("inf")])]:
+            overlaps = [min(ended, until) - max(begin, start) for begin, ended in waits]
+            if max(overlaps) > 0:
+                longest.add(waits[overlaps.index(max(overlaps))])
+        return Times([ended - begin for begin, ended in longest if ended <= successes[-1]],
+                     [ended - begin for begin, ended in longest if ended > successes[-1]], counts_young=True)
+
+    def lock_waits(self, end):
+        last = {r["n"]: r for r in self.where("fact") if r["type"] in ("Wanted", "HoldBegan", "Forgone")}
+        ends = {r["n"]: r["t"] for r in self.where("op") if r["phase"] != "invoke"}
+        return Times(self.spans("Wanted", "HoldBegan", "lock"),
+                     [end - r["t"] for n, r in last.items() if r["type"] == "Wanted" and ends.get(n, 0) <= r["t"]])
+
+    def times_until(self, records, end, counts_young=False):
+        """From each fault to the first of these records after it, or to the end."""
+        firsts = {at: min((r["t"] for r in records if r["t"] > at), default=None) for at in self.fault_starts()}
+        return Times([first - start for start, first in firsts.items() if first],
+                     [end - start for start, first in firsts.items() if not first], counts_young)
 
     def spans(self, begin, end, field):
         """For each fact `end`, the time since its node's last fact `begin` with the same field."""
@@ -96,8 +140,9 @@ class ScenarioTest(unittest.TestCase):
 
 
 class AgainstTheTrace(ScenarioTest):
-    def run_traced(self, scenario):
-        self.result = self.results("run", scenario, "--trace", "t.jsonl")[0]
+    def run_traced(self, scenario, statuses=(0,)):
+        self.result = self.results("run", scenario, "--trace", "t.jsonl", statuses=statuses)[0]
+        self.end = self.result["simulated_ns"]
         self.unchecked = {each["name"]: each for each in self.result["measurements"]}
         self.assertIn(len(self.unchecked), (3, 4, 5))
         return Trace(self.directory / "t.jsonl")
@@ -109,17 +154,70 @@ class AgainstTheTrace(ScenarioTest):
                          [len(samples), percentile(samples, 50),
                           percentile(samples, 99) if len(samples) >= 100 else None, max(samples)], name)
 
-    def check_service(self, trace):
-        operations = trace.operations()
-        self.check("service.outage", trace.outages())
-        self.check("service.latency", [ended - asked for asked, ended, outcome in operations if outcome == "ok"])
-        self.check("service.failed", [10**6 * sum(outcome != "ok" for *_, outcome in operations) // len(operations)])
+    def check_service(self, trace, timeout):
+        self.check("service.outage", trace.outages(self.end).samples)
+        self.check("service.latency", trace.latencies(self.end).samples)
+        self.check("service.failed", trace.failed_millionths(self.end, timeout)[:1])
+
+    def cut_off_at_random(self, scenario, last_fault, limited):
+        """Yields the traces of runs that end at random times after 5 s, with random limits on these times."""
+        choices = random.Random(143)
+        for seed in range(1, 7):
+            self.bounds = {f"{name}.{summary}": int(10 ** choices.uniform(7, 10))
+                           for name in limited for summary in ("p50", "p99", "max", "mean")}
+            stats = {name: f"< {bound}ns" for name, bound in self.bounds.items()} | {"service.failed.max": "< 3%"}
+            yield self.run_traced({
+                **scenario, "name": "t", "seed": seed, "budget": "none", "expect": {"stats": stats},
+                "duration": f"{5000 + int(10 ** choices.uniform(1, 3.6))}ms",
+                "faults": scenario["faults"] + [{"at": "5s", **last_fault}] * (seed % 3 > 0)}, statuses=(0, 1, 4))
+
+    def check_limits(self, name, times):
+        states = {limit["name"]: limit["state"] for limit in self.result["limits"]}
+        for summary, figure in (("p50", lambda x: percentile(x, 50)), ("p99", lambda x: percentile(x, 99)),
+                                ("max", max), ("mean", lambda x: sum(x) / len(x))):
+            limit = f"{name}.{summary}"
+            self.assertEqual(states[limit],
+                             state_below(self.bounds[limit], figure(times.samples), figure(times.at_worst)), limit)
+
+    def check_service_and_its_limits(self, trace, timeout):
+        self.check_service(trace, timeout)
+        self.check_limits("service.latency", trace.latencies(self.end))
+        self.check_limits("service.outage", trace.outages(self.end))
+        self.assertEqual(self.result["limits"][-1]["state"],
+                         state_below(30_000, *trace.failed_millionths(self.end, timeout)))
+
+    def test_raft_that_is_cut_off_at_random(self):
+        scenario = {"system": {"kind": "raft"}, "faults": [{"at": "2s", "crash": "leader", "for": "1s"}],
+                    "workload": [{"kind": "kv", "clients": 4, "think": "100ms", "timeout": "3s"}]}
+        for trace in self.cut_off_at_random(scenario, {"crash": "servers"},
+                                            ("service.latency", "service.outage", "raft.leaderless")):
+            self.check_service_and_its_limits(trace, 3 * SECOND)
+            leaderless = trace.times_until(trace.facts("BecameLeader"), self.end, counts_young=True)
+            self.check("raft.leaderless", leaderless.samples)
+            self.check_limits("raft.leaderless", leaderless)
+            self.check("raft.leader_changes", [len(trace.facts("BecameLeader"))])
+
+    def test_a_lock_that_is_cut_off_at_random(self):
+        scenario = {"system": {"kind": "lease-lock", "lease": "1s"}, "faults": [],
+                    "workload": [{"kind": "locks", "clients": 3, "think": "50ms", "keys": 1, "timeout": "60s"}]}
+        for trace in self.cut_off_at_random(scenario, {"cut": "c2<->n1"}, ("lock.wait",)):
+            self.check("lock.wait", trace.lock_waits(self.end).samples)
+            self.check_limits("lock.wait", trace.lock_waits(self.end))
+
+    @components
+    def test_other_services_that_are_cut_off_at_random(self):
+        for system, kind, node in (("cluster", "requests", "b1"), ("failover", "kv", "primary"),
+                                   ("sharded-kv", "kv", "servers")):
+            scenario = {"system": {"kind": system}, "faults": [],
+                        "workload": [{"kind": kind, "clients": 4, "think": "100ms", "timeout": "3s"}]}
+            for trace in self.cut_off_at_random(scenario, {"crash": node}, ("service.latency", "service.outage")):
+                self.check_service_and_its_limits(trace, 3 * SECOND)
 
     def test_raft_whose_leader_crashes_is_isolated_and_pauses(self):
         faults = [{"at": at, verb: "leader", "for": "5s"}
                   for at, verb in (("5s", "crash"), ("15s", "isolate"), ("28s", "pause"))]
         trace = self.run_traced({**RAFT, "duration": "45s", "faults": faults})
-        self.check_service(trace)
+        self.check_service(trace, SECOND * 7 // 10)
         self.check("raft.leaderless", trace.delays(trace.facts("BecameLeader")))
         self.check("raft.leader_changes", [len(trace.facts("BecameLeader"))])
         self.assertEqual(self.unchecked, {})
@@ -135,7 +233,7 @@ class AgainstTheTrace(ScenarioTest):
                     "name": "t", "duration": "40s", "system": system, "faults": faults, "expect": "any",
                     "workload": [{"kind": "locks", "clients": 3, "think": "50ms", "keys": 1, "timeout": "1s"}]})
                 self.check("lock.takeover", trace.delays(trace.facts("HoldBegan")))
-                self.check("lock.wait", trace.spans("Wanted", "HoldBegan", "lock"))
+                self.check("lock.wait", trace.lock_waits(self.end).samples)
                 for name, fact in (("lost", "HoldLost"), ("forgone", "Forgone"), ("taken", "HoldBegan")):
                     self.check(f"lock.{name}", [len(trace.facts(fact))])
                 self.assertEqual(self.unchecked, {})
@@ -154,7 +252,7 @@ class AgainstTheTrace(ScenarioTest):
             "system": {"kind": "cluster", "backends": 4, "health": {"unhealthy": 1}},
             "workload": [{"kind": "requests", "clients": 4, "rate": "10/s", "timeout": "3s"}],
             "faults": [{"at": "10s", "crash": "b1", "for": "10s"}, {"at": "40s", "isolate": "b1", "for": "10s"}]})
-        self.check_service(trace)
+        self.check_service(trace, 3 * SECOND)
         down = [r for r in trace.facts("HealthChanged") if not r["body"]["up"]]
         of_b1 = [r for r in down + trace.facts("Ejected") if r["body"]["backend"] == "b1"]
         self.check("cluster.detection", trace.delays(of_b1))
@@ -168,7 +266,7 @@ class AgainstTheTrace(ScenarioTest):
             "name": "t", "duration": "40s", "system": {"kind": "failover", "replication": "async", "fencing": "none"},
             "workload": [{"kind": "kv", "clients": 2, "think": "100ms", "timeout": "1s"}], "expect": "any",
             "faults": [{"at": "5s", "partition": [["primary", "c1"], ["rest"]], "for": "15s"}]})
-        self.check_service(trace)
+        self.check_service(trace, SECOND)
         heard = trace.where("deliver", **{"from": 0})
         self.check("failover.detection", [
             agreed["t"] - max(r["t"] for r in heard if r["n"] == agreed["n"] and r["t"] < agreed["t"])
@@ -315,6 +413,96 @@ class BadSystemsDoNotLookGood(ScenarioTest):
             self.assertNotIn("without its failure", self.orrery("run", None, str(saved), statuses=(1,)))
 
 
+class UnfinishedRequests(ScenarioTest):
+    def run_input(self, name, status):
+        scenario = json.loads((TESTS / "data/limits" / name).read_text())
+        result, = self.results("run", scenario, "--csv", "t.csv", statuses=(status,))
+        self.measured = {each["name"]: each for each in result["measurements"]}
+        self.states = [limit["state"] for limit in result["limits"]]
+        return self.orrery("run", scenario, statuses=(status,))
+
+    @components
+    def test_hung_requests_count_in_a_percentile(self):
+        self.assertRegex(self.run_input("hung-requests.json", 1), r"p99 >2[89].*\[20\d still open\]")
+        self.assertEqual(self.states, ["unchecked", "missed", "met"])
+        self.assertEqual(self.measured["service.latency"]["lower_bounds"], ["p99", "max"])
+
+    def test_a_client_that_still_waits_for_a_lock_misses_the_limit(self):
+        for name, waited in (("hung-waiter.json", r"49\.\ds"), ("lock-wait.json", "19s")):
+            self.assertRegex(self.run_input(name, 1), rf"max >{waited}\) \[\d still open\]")
+            self.assertEqual(self.states, ["missed"])
+
+    def test_a_backlog_is_counted_and_is_no_recovery(self):
+        self.assertRegex(self.run_input("backlog.json", 4), r"the backlog of c1 grows to the end")
+        never_began = self.measured["service.latency"]["never_began"]
+        self.assertAlmostEqual(never_began, 3000 - 1081, delta=5)
+        with open(self.directory / "t.csv", newline="") as file:
+            self.assertEqual(next(csv.DictReader(file))["service.latency.never_began"], str(never_began))
+
+    def test_hanging_requests_leave_a_fraction_open_until_their_timeout(self):
+        self.assertIn("failed operations >0%", self.run_input("hanging.json", 4))
+        self.assertEqual(self.states, ["unchecked"])
+        self.orrery("run", None, "s.json", "--set", "workload.kv.timeout=2s", statuses=(1,))
+
+    def test_requests_that_have_only_just_begun_leave_no_doubt(self):
+        result, = self.results("run", {
+            **RAFT, "duration": "3s", "runs": 10, "faults": [], "system": {"kind": "raft"},
+            "workload": [{"kind": "kv", "clients": 4, "rate": "100/s", "from": "1s", "timeout": "5s"}],
+            "expect": {"stats": {"service.failed.max": 0, "service.latency.mean": "1ms..1s"}}})
+        self.assertGreater(result["measurements"][2]["open"], 0)
+
+
+class PooledLimits(ScenarioTest):
+    SCENARIO = {**RAFT, "duration": "15s", "runs": 6}
+
+    def limited(self, stats):
+        return {**self.SCENARIO, "expect": {"stats": stats}}
+
+    def test_a_campaign_is_exact_to_the_nanosecond(self):
+        stats = self.results("run", self.SCENARIO)[0]["stats"]
+        names = [f"service.latency.{summary}" for summary in ("p50", "p99", "mean")]
+        for test, state, status in (("<=", "met", 0), ("<", "missed", 1)):
+            scenario = self.limited({name: f"{test} {stats[name + '_ns']}ns" for name in names})
+            for command in (("run",), ("fuzz", "--seeds", "1..6")):
+                result, = self.results(command[0], scenario, *command[1:], statuses=(status,))
+                self.assertEqual([limit["state"] for limit in result["limits"]], [state] * 3, command)
+
+    def test_any_split_into_shards_gives_the_same_figures_and_verdict(self):
+        scenario = self.limited({"service.latency.p99": "< 1ms", "service.failed.mean": "< 50%",
+                                 "raft.leaderless.mean": {"published": "1.5s", "within": 0.9, "source": "a paper"}})
+        whole = json.loads(self.orrery("fuzz", scenario, "--seeds", "1..6", "--json", statuses=(1,)))
+        self.assertEqual([limit["state"] for limit in whole["results"][0]["limits"]], ["missed", "met", "met"])
+        p99s = {seed: self.results("run", self.SCENARIO, "--seed", str(seed))[0]["stats"]["service.latency.p99_ns"]
+                for seed in range(1, 7)}
+        worst = max(p99s, key=p99s.get)
+        self.assertEqual(whole["shortfalls"],
+                         [{"scenario": 0, "kind": "limit", "name": "service.latency.p99", "seed": worst}])
+        self.assertRegex(self.orrery("run", scenario, statuses=(1,)), rf"(?s)worst seed: {worst}.*--seed {worst}\n$")
+        for count in (2, 3):
+            shards = [f"{count}-{index}" for index in range(count, 0, -1)]
+            for shard in shards:
+                self.orrery("fuzz", scenario, "--seeds", "1..6", "--shard", f"{shard[-1]}/{count}", "--out", shard)
+            merged, = self.results("merge", None, *(f"{shard}/report.json" for shard in shards), statuses=(1,))
+            for key in ("verdict", "measurements", "limits", "samples"):
+                self.assertEqual(merged[key], whole["results"][0][key], key)
+
+    def test_a_fraction_is_pooled_over_requests(self):
+        stats = self.results("run", self.SCENARIO)[0]["stats"]
+        failed = stats["kv.ops.fail"] + stats["kv.ops.unknown"]
+        fraction = failed / (failed + stats["kv.ops.ok"])
+        self.assertAlmostEqual(stats["service.failed.mean_ppm"], 10**6 * fraction, delta=1)
+
+    def test_what_a_campaign_cannot_pool_is_a_doubt(self):
+        stats = {"raft.leaderless.count": 6, "service.latency.p99_over_p50": "> 1"}
+        result, = self.results("fuzz", self.limited(stats), "--seeds", "2", statuses=(4,))
+        self.assertEqual({doubt["id"] for doubt in result["doubts"]}, {f"limit:{name}" for name in stats})
+
+    def test_a_campaign_finds_the_seed_that_misses_a_maximum(self):
+        scenario = json.loads((TESTS / "data/limits/outage-limit.json").read_text())
+        result, = self.results("fuzz", scenario, "--seeds", "71..72", "--no-shrink", statuses=(1,))
+        self.assertEqual([result["limits"][0][key] for key in ("state", "seed")], ["missed", 72])
+
+
 class Reports(ScenarioTest):
     def test_a_sweep_is_one_table_that_says_which_settings_meet_a_limit(self):
         lines = self.orrery("run", {**SWEEP, "expect": {"stats": {"service.outage.max": "< 900ms"}}},
@@ -349,7 +537,7 @@ class Reports(ScenarioTest):
         scenario = {**SWEEP, "expect": {"stats": {"service.outage.max": "< 900ms", "service.outage.mean": "< 9s"}}}
         results = self.results("fuzz", scenario, "--seeds", "3", statuses=(1,))
         self.assertEqual([[limit["state"] for limit in each["limits"]] for each in results],
-                         [["met", "unchecked"], ["missed", "unchecked"]])
+                         [["met", "met"], ["missed", "met"]])
 
     def test_the_csv_has_the_figures_of_the_json_and_keeps_text_as_text(self):
         name = '=HYPERLINK("x"), or; not'
