@@ -2,7 +2,6 @@
 #include "tools/engine/verdict/record.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
@@ -121,8 +120,7 @@ SeedRecord record_of(const sim::Plan& plan, std::uint64_t position, const sim::R
     const std::uint64_t idle = fault.is_idle ? fault.fired : 0;
     record.faults.push_back({fault.id, fault.fired - idle, fault.skipped + idle, fault.is_owed});
   }
-  record.measurements.measure(std::array{&run});
-  for (const sim::ExpectationReport& each : run.expectations) record.measurements.note(each);
+  record.measurements.measure(plan, run);
   add_failure(plan, run, record);
   return record;
 }
