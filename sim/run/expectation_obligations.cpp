@@ -1,6 +1,4 @@
 // Whether a limit was kept is decided elsewhere. Here it only has to have been checked.
-#include "sim/run/expectation_obligations.hpp"
-
 #include <string>
 #include <utility>
 #include <variant>
@@ -11,8 +9,8 @@
 
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
-#include "sim/measure/statistic_names.hpp"
 #include "sim/run/expected_statistics.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

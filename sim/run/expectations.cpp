@@ -25,8 +25,7 @@ std::string outcome_text(const RunResult& result) {
 /// How to see whether the expected claim falls, where another one fell first.
 std::string how_to_judge_alone(const Plan& plan, const Violation& first) {
   const std::string& wanted = plan.expect.violates.front();
-  const bool is_written = std::any_of(plan.written_claims.begin(), plan.written_claims.end(),
-                                      [&](const WrittenClaim& claim) { return claim.id == wanted; });
+  const bool is_written = std::ranges::contains(plan.written_claims, wanted, &WrittenClaim::id);
   const std::string how =
       is_written || is_handler_failure(wanted)
           ? fmt::format("remove {} from \"check\" to let the run continue to the expected violation", first.claim)
@@ -123,8 +122,8 @@ std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunRes
         {fmt::format("question {}", i + 1), "exactly one option is true", std::move(actual), right.size() == 1});
   }
   const auto reached = [&](const std::string& name) {
-    return std::any_of(result.claims.begin(), result.claims.end(),
-                       [&](const ClaimReport& each) { return each.info.name == name && each.holds; });
+    return std::ranges::any_of(result.claims,
+                               [&](const ClaimReport& each) { return each.info.name == name && each.holds; });
   };
   for (const std::string& name : expect.sometimes)
     if (const bool came = reached(name); came || !(part || plan.is_fuzzed()))  // a campaign needs it of some seed only

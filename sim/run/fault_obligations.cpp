@@ -1,6 +1,4 @@
 // The fault injector has counted; what is left is to say why a count is zero.
-#include "sim/run/fault_obligations.hpp"
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -9,6 +7,7 @@
 
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

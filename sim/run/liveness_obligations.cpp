@@ -1,6 +1,4 @@
 // A liveness property that is still open has neither come true nor run out of time. Its doubt says why.
-#include "sim/run/liveness_obligations.hpp"
-
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -11,6 +9,7 @@
 #include "algorithms/spec/record_checker.hpp"
 #include "sim/driver/outage.hpp"
 #include "sim/driver/scenario_driver.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

@@ -1,7 +1,5 @@
 // A single run owes evidence only for what its scenario has: one without faults is a fair question about the good case.
 // A fuzzing campaign stands for "it survives faults under load", so it also owes what the scenario lacks.
-#include "sim/run/load_obligations.hpp"
-
 #include <algorithm>
 #include <map>
 #include <string>
@@ -11,6 +9,7 @@
 
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/driver/services.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

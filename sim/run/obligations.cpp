@@ -5,13 +5,7 @@
 #include <utility>
 
 #include "sim/driver/scenario_driver.hpp"
-#include "sim/run/expectation_obligations.hpp"
-#include "sim/run/fault_obligations.hpp"
-#include "sim/run/liveness_obligations.hpp"
-#include "sim/run/load_obligations.hpp"
-#include "sim/run/property_obligations.hpp"
-#include "sim/run/service_obligations.hpp"
-#include "sim/run/settings_remarks.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

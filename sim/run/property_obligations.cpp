@@ -1,6 +1,4 @@
 // Checks that the run left unfinished come first, because they explain the properties that stay open.
-#include "sim/run/property_obligations.hpp"
-
 #include <algorithm>
 #include <iterator>
 #include <optional>
@@ -16,8 +14,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/needs.hpp"
-#include "sim/run/liveness_obligations.hpp"
-#include "sim/run/situations.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

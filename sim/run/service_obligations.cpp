@@ -1,6 +1,4 @@
 // A run that could not show recovery leaves that to other runs. One that saw signs of lasting damage does not.
-#include "sim/run/service_obligations.hpp"
-
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -11,6 +9,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/driver/services.hpp"
 #include "sim/language/words.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

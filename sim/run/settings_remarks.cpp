@@ -1,6 +1,4 @@
 // A doubt is the best place for them, because it is reported only if no other seed makes up for it.
-#include "sim/run/settings_remarks.hpp"
-
 #include <algorithm>
 #include <span>
 #include <vector>
@@ -9,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/driver/exposure.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

@@ -1,6 +1,4 @@
 // Situations are read from the history and the counts of facts when a run has ended, so they cost nothing per event.
-#include "sim/run/situations.hpp"
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -11,6 +9,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/fault_kinds.hpp"
+#include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
 namespace {

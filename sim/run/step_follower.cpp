@@ -2,7 +2,6 @@
 #include "sim/run/step_follower.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include <fmt/format.h>
 

@@ -1,8 +1,6 @@
 // Uses the plan to turn the numbers that the dead process left behind into readable text.
 #include "tools/engine/executor/lost_run.hpp"
 
-#include <string_view>
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/catalog.hpp"
 #include "sim/trace/recorder.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/lost_run.hpp"

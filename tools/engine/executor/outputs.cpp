@@ -3,7 +3,6 @@
 
 #include <cstdio>
 
-#include "algorithms/catalog.hpp"
 #include "sim/trace/record_bytes.hpp"
 #include "tools/base/console/version.hpp"
 

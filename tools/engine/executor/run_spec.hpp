@@ -1,5 +1,4 @@
-// RunSpec: everything that identifies one run. It can be sent to another process and printed as the command that
-// reproduces the run.
+// RunSpec: everything that identifies one run. It can be printed as the command that reproduces the run.
 #pragma once
 
 #include <cstdint>
@@ -50,10 +49,5 @@ struct RunSpec {
 /// `orrery run ...`. Mutations have no option of their own: write picks_of() to `picks_file`, or the command has the
 /// placeholder FILE. With `runs`, the command makes the first so many runs of the scenario instead of this one.
 [[nodiscard]] std::string reproduction_command(const RunSpec& spec, std::optional<std::uint32_t> runs = {});
-
-/// Leaves out default values and `limits.interrupted`, which belongs to a process.
-[[nodiscard]] trace::Json spec_to_json(const RunSpec& spec);
-/// REQUIRES: `json` comes from spec_to_json().
-[[nodiscard]] RunSpec spec_from_json(const trace::Json& json);
 
 }  // namespace orrery::tools

@@ -3,7 +3,6 @@
 #include "tools/engine/explore/kept_search.hpp"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <fstream>
 #include <string_view>

@@ -3,7 +3,6 @@
 #include "tools/engine/explore/start.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <memory>
 #include <utility>
 
@@ -12,7 +11,6 @@
 
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
-#include "sim/run/run.hpp"
 #include "sim/run/step_follower.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "sim/scripting/evaluate.hpp"

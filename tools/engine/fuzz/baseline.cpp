@@ -1,8 +1,6 @@
 // Expectations may be about the faults, so only a violation, a crash or a hang counts here.
 #include "tools/engine/fuzz/baseline.hpp"
 
-#include <string>
-
 #include "tools/engine/replay/origin.hpp"
 
 namespace orrery::tools {

@@ -13,6 +13,7 @@
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
+#include "tools/engine/fuzz/journal/packed_record.hpp"
 #include "tools/engine/verdict/coverage_points.hpp"
 #include "tools/engine/verdict/record_json.hpp"
 
@@ -158,9 +159,10 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
     const auto began = Clock::now();
     const Json json = scenario::parse_json(job);
     const auto scenario = json.at(0).get<std::uint64_t>();
-    SeedRecord record = run_seed(scenarios_[scenario], scenario, tools::spec_from_json(json.at(1)));
+    const sim::Attempt attempt{json.at(1).get<std::uint64_t>(), read_mutations(json.at(2))};
+    SeedRecord record = run_seed(scenarios_[scenario], scenario, limits_.spec_of(scenarios_[scenario].plan, attempt));
     if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);
-    return fmt::format("{} {}", std::chrono::nanoseconds(Clock::now() - began).count(), line_of(record));
+    return fmt::format("{} {}", std::chrono::nanoseconds(Clock::now() - began).count(), packed_text(record));
   });
   std::map<std::uint64_t, Task> open;  // by job
   std::size_t dropped = 0;             // the last of them, when the time is over
@@ -172,9 +174,8 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
       const std::optional<std::uint64_t> scenario = next_to_begin(pool.open() < limits_.workers.workers);
       if (!scenario) return;
       const Task task{*scenario, lanes_[*scenario].begun++, Clock::now()};
-      tools::RunSpec spec = limits_.spec_of(scenarios_[*scenario].plan, attempt_at(*scenario, task.number).value());
-      spec.source = {};  // the worker has the scenario already
-      open.emplace(pool.submit(Json::array({*scenario, tools::spec_to_json(spec)}).dump()), task);
+      const sim::Attempt attempt = attempt_at(*scenario, task.number).value();
+      open.emplace(pool.submit(Json::array({*scenario, attempt.seed, json_of(attempt.mutations)}).dump()), task);
     }
   };
   // A failure in a later seed is worth waiting for, because it enters the report only after those before it.
@@ -212,7 +213,7 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
     lanes_[task.scenario].early.emplace(
         task.number,
         answer->death ? record_of_death(task.scenario, attempt_at(task.scenario, task.number).value(), *answer->death)
-                      : read_record(std::string_view(answer->text).substr(digits + 1)));
+                      : unpacked_record(std::string_view(answer->text).substr(digits + 1)));
     for (auto next = next_to_add(); next && !enough(); next = next_to_add()) {
       Lane& lane = lanes_[*next];
       auto turn = lane.early.extract(lane.done);

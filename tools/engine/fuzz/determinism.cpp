@@ -128,7 +128,7 @@ campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const ca
                                     const Group& group, const std::string& how) {
   auto parted = run_in_fresh_processes(limits, 1, [&](std::size_t) {
     const auto difference = parting(scenario, RepresentativeRun(scenario, limits, group));
-    return difference ? parting_json(*difference).dump(-1, ' ', false, campaign::Json::error_handler_t::replace) : "";
+    return difference ? trace::line_of(parting_json(*difference)) : "";
   });
   campaign::Failure failure = group.failure;
   failure.signature = {"no event that differs was found"};
@@ -145,11 +145,7 @@ campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const ca
 }
 
 void fail_passing_seed(const Group& run, campaign::Failure failure, campaign::Report& report) {
-  campaign::SeedRecord record;
-  record.scenario = run.scenario;
-  record.seed = run.seed;
-  record.failure = std::move(failure);
-  report.add_failure(record);
+  report.add_failure({.scenario = run.scenario, .seed = run.seed, .failure = std::move(failure)});
 }
 
 /// The earlier report's result for a group's representative seed, or null.

@@ -4,11 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
-#include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/engine/explore/found_run.hpp"
 #include "tools/engine/explore/rare_search.hpp"

@@ -1,8 +1,6 @@
 // The file is reloaded before it is drawn, so that the diagram shows what the file really does.
 #include "tools/engine/fuzz/reproduction.hpp"
 
-#include <algorithm>
-#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -15,7 +13,6 @@
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/console/version.hpp"
-#include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/loading.hpp"
 #include "tools/base/input/picks_file.hpp"

@@ -83,7 +83,7 @@ std::string followed_text(const scenario::Scenario& scenario, const CampaignLimi
                           const std::vector<sim::Attempt>& attempts) {
   Json runs = Json::array();
   for (const sim::Attempt& attempt : attempts) runs.push_back(followers(scenario, limits, attempt));
-  return runs.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return trace::line_of(runs);
 }
 
 Followed read_followed(const std::string& text) {

@@ -1,7 +1,6 @@
 // A manifest names the digest of its run, so one that belongs to an older file of the same name is ignored.
 #include "tools/engine/replay/origin.hpp"
 
-#include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>

@@ -2,7 +2,6 @@
 // does. It also keeps the runs themselves, in order to print more about them.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>

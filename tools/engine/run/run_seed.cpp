@@ -66,18 +66,14 @@ SeedRecord run_seed(const scenario::Scenario& scenario, std::uint64_t position, 
 }
 
 SeedRecord record_of_death(std::uint64_t position, const sim::Attempt& attempt, const tools::Death& death) {
-  SeedRecord record;
-  record.scenario = position;
-  record.seed = attempt.seed;
-  record.mutations = attempt.mutations;
   const bool hang = death.timed_out();
+  SeedRecord record{.scenario = position, .seed = attempt.seed, .mutations = attempt.mutations};
   record.outcome = hang ? sim::RunOutcome::hang : sim::RunOutcome::crash;
-  Failure failure;
+  Failure& failure = record.failure.emplace();
   failure.claim = hang ? "hang" : "crash";
   failure.signature = tools::signature_of(death);
   failure.evidence = death.how;
   if (!death.output.empty()) failure.evidence += "\n" + death.output;
-  record.failure = std::move(failure);
   return record;
 }
 

@@ -1,5 +1,4 @@
 // The pass that shrinks the run of a system with fault rules, as a list of its events with their random choices.
-#include <algorithm>
 #include <optional>
 #include <utility>
 

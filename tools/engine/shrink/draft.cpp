@@ -12,7 +12,6 @@
 #include "sim/scenario/load.hpp"
 #include "sim/scenario/vocabulary.hpp"
 #include "tools/engine/shrink/act_steps.hpp"
-#include "tools/engine/shrink/fault_list.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -3,7 +3,6 @@
 #include "tools/engine/shrink/fault_list.hpp"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "sim/scenario/vocabulary.hpp"

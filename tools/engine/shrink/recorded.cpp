@@ -2,7 +2,6 @@
 #include "tools/engine/shrink/recorded.hpp"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>

@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/digest.hpp"
-#include "sim/language/text_values.hpp"
 #include "sim/language/words.hpp"
 #include "tools/engine/shrink/fault_list.hpp"
 #include "tools/engine/shrink/fault_model.hpp"

@@ -15,7 +15,6 @@
 
 #include "algorithms/process/digest.hpp"
 #include "sim/language/identifiers.hpp"
-#include "sim/language/text_values.hpp"
 #include "sim/scenario/error.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/shrink/fault_list.hpp"

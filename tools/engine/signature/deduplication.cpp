@@ -1,8 +1,6 @@
 // Parses failure signatures in the format that SignatureObserver writes.
 #include "tools/engine/signature/deduplication.hpp"
 
-#include <algorithm>
-
 #include "sim/language/words.hpp"
 #include "tools/engine/signature/cause.hpp"
 #include "tools/engine/signature/failure_signature.hpp"

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "tools/engine/verdict/record.hpp"
 #include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {

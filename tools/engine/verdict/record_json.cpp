@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/verdict/migration/levels.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
 
@@ -111,49 +110,6 @@ std::vector<sim::Mutation> read_mutations(const Json& json) {
     mutations.push_back(
         {each.at(0).get<std::uint32_t>(), each.at(1).get<std::uint32_t>(), each.at(2).get<std::uint64_t>()});
   return mutations;
-}
-
-std::string line_of(const SeedRecord& record) {
-  Json claims = Json::array();
-  for (const SeedRecord::Claim& each : record.claims)
-    claims.push_back(Json::array({each.name, each.kind, each.checks, each.reached, each.ignored}));
-  Json faults = Json::array();
-  for (const SeedRecord::Fault& each : record.faults)
-    faults.push_back(Json::array({each.id, each.fired, each.skipped, each.owed}));
-  Json json{{"scenario", record.scenario},
-            {"seed", record.seed},
-            {"outcome", record.outcome},
-            {"events", record.events},
-            {"simulated_ns", record.simulated_ns}};
-  json["digest"] = Json::array({record.digest.low, record.digest.high});
-  json["claims"] = std::move(claims);
-  json["faults"] = std::move(faults);
-  Json& obligations = json["obligations"] = Json::array();
-  for (const Obligation& each : record.obligations) obligations.push_back(Json::array({json_of(each), each.met}));
-  add_rare(record, json);
-  return trace::line_of(json);
-}
-
-SeedRecord read_record(std::string_view line) {
-  const Json json = scenario::parse_json(line);
-  SeedRecord record;
-  record.scenario = json.at("scenario").get<std::uint64_t>();
-  record.seed = json.at("seed").get<std::uint64_t>();
-  record.outcome = enum_numbered<sim::RunOutcome>(json.at("outcome").get<std::uint64_t>());
-  record.events = json.at("events").get<std::uint64_t>();
-  record.simulated_ns = json.at("simulated_ns").get<std::int64_t>();
-  record.digest.low = json.at("digest").at(0).get<std::uint64_t>();
-  record.digest.high = json.at("digest").at(1).get<std::uint64_t>();
-  for (const Json& each : json.at("claims"))
-    record.claims.push_back({each.at(0).get<std::string>(), enum_numbered<ClaimKind>(each.at(1).get<std::uint64_t>()),
-                             each.at(2).get<std::uint64_t>(), each.at(3).get<bool>(), each.at(4).get<bool>()});
-  for (const Json& each : json.at("faults"))
-    record.faults.push_back({each.at(0).get<std::string>(), each.at(1).get<std::uint64_t>(),
-                             each.at(2).get<std::uint64_t>(), each.at(3).get<bool>()});
-  if (const auto obligations = json.find("obligations"); obligations != json.end())
-    for (const Json& each : *obligations) record.obligations.push_back(read_obligation(each.at(0), each.at(1)));
-  read_rare(json, record);
-  return record;
 }
 
 }  // namespace orrery::campaign

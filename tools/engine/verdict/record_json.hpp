@@ -1,10 +1,9 @@
-// A run's record as JSON: the line that a worker sends, and the parts that journals and reports store.
+// The parts of a run's record that journals and reports store as JSON.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <stdexcept>
-#include <string>
 #include <string_view>
 #include <vector>
 
@@ -26,11 +25,6 @@ template <NamedEnum E>
 
 [[nodiscard]] Json json_of(const std::vector<sim::Mutation>& mutations);
 [[nodiscard]] std::vector<sim::Mutation> read_mutations(const Json& json);
-
-/// One line without a newline.
-[[nodiscard]] std::string line_of(const SeedRecord& record);
-/// Throws nlohmann::json::exception when the line is none of line_of().
-[[nodiscard]] SeedRecord read_record(std::string_view line);
 
 /// An obligation without its count, and back.
 [[nodiscard]] Json json_of(const Obligation& obligation);

@@ -6,7 +6,6 @@
 #include <set>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "algorithms/process/assertion_names.hpp"
 #include "algorithms/process/sorting.hpp"

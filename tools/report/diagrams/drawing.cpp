@@ -5,7 +5,6 @@
 #include <ostream>
 #include <stdexcept>
 #include <system_error>
-#include <utility>
 
 #include <fmt/format.h>
 

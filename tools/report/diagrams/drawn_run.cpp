@@ -3,9 +3,7 @@
 #include "tools/report/diagrams/drawn_run.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
-#include <string_view>
 #include <utility>
 #include <variant>
 

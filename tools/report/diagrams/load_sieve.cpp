@@ -2,7 +2,6 @@
 #include "tools/report/diagrams/load_sieve.hpp"
 
 #include <algorithm>
-#include <utility>
 #include <variant>
 
 namespace orrery::tools {

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/output/output_mark.hpp"
 #include "tools/engine/fuzz/baseline.hpp"
@@ -76,11 +77,7 @@ std::string finding_text(const CampaignFinding& item, bool names_scenario) {
   const bool is_about_file = item.kind >= CampaignFinding::Kind::fixed;
   std::string text = fmt::format("{}: {}\n", finding_words.at(std::to_underlying(item.kind)),
                                  visible(is_about_file ? item.scenario + ": " + item.headline : item.headline));
-  for (std::string_view rest = item.evidence; !rest.empty();) {
-    const std::string_view line = rest.substr(0, rest.find('\n'));
-    text += fmt::format("  {}\n", visible(line));
-    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-  }
+  for (const std::string_view line : sim::parts_of(item.evidence, '\n')) text += fmt::format("  {}\n", visible(line));
   if (names_scenario && !is_about_file) text += fmt::format("  {:<12}{}\n", "scenario", visible(item.scenario));
   for (const auto& [word, lines] : item.details)
     for (std::size_t i = 0; i < lines.size(); ++i)

@@ -1,7 +1,6 @@
 // The glossary: one function for each kind of term, over what is declared.
 #include "tools/report/results/glossary.hpp"
 
-#include <algorithm>
 #include <array>
 #include <set>
 

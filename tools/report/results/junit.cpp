@@ -12,7 +12,6 @@
 
 #include "sim/language/words.hpp"
 #include "sim/plan/doubts.hpp"
-#include "sim/scenario/source_text.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/engine/signature/deduplication.hpp"
 #include "tools/engine/verdict/tally_json.hpp"

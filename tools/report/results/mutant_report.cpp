@@ -34,8 +34,7 @@ std::vector<StrategyTotal> totals_of(const std::vector<MutantCell>& cells, const
   std::vector<std::vector<std::uint64_t>> seeds;  // by total, of what was found
   for (std::size_t i = 0; i < cells.size(); ++i) {
     if (!scores[i] || cells[i].mutant == canary) continue;
-    const auto total = std::find_if(totals.begin(), totals.end(),
-                                    [&](const StrategyTotal& each) { return each.strategy == cells[i].strategy; });
+    const auto total = std::ranges::find(totals, cells[i].strategy, &StrategyTotal::strategy);
     const auto place = static_cast<std::size_t>(total - totals.begin());
     if (total == totals.end()) {
       totals.push_back({cells[i].strategy});

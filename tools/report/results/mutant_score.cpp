@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "tools/base/input/loading.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/shrink/shrink.hpp"
 

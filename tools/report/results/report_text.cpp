@@ -14,6 +14,7 @@
 #include "sim/plan/needs.hpp"
 #include "tools/base/console/text.hpp"
 #include "tools/base/input/loading.hpp"
+#include "tools/render/events/text.hpp"
 #include "tools/report/results/measurement_table.hpp"
 #include "tools/report/results/program_log.hpp"
 #include "tools/report/verdict/tally_text.hpp"
@@ -33,10 +34,6 @@ class Paragraph {
  private:
   Console& console_;
 };
-
-std::string joined(const std::vector<std::string>& words, std::string_view between) {
-  return fmt::format("{}", fmt::join(words, between));
-}
 
 /// What a run did that its scenario does not expect, or else how it ended.
 std::string ending_text(const sim::Plan& plan, const sim::RunResult& run) {
@@ -138,7 +135,7 @@ void write_tally(Paragraph& paragraph, const ShownRuns& result) {
                                            sim::has_what_it_needs(*result.plan, claim.info.needs))
       unchecked.push_back(std::move(name));
   if (!unchecked.empty() && !result.cut_short)
-    paragraph.deeper("not exercised by this run: " + visible(joined(unchecked, ", ")));
+    paragraph.deeper("not exercised by this run: " + visible(diagrams::joined(unchecked)));
   paragraph.line("evidence", evidence_text(tally.evidence));
   if (!tally.obligations.empty()) paragraph.line("tally", obligations_text(tally));
   for (const ListedObligation& each : tally.listed())
@@ -165,7 +162,7 @@ void write_operations(Paragraph& paragraph, const ShownRuns& result) {
   std::int64_t slowest = 0;
   for (const auto& [name, value] : result.statistics)
     if (name.ends_with(".latency.max_ns")) slowest = std::max(slowest, value);
-  std::string line = joined(parts, ", ");
+  std::string line = diagrams::joined(parts);
   if (slowest > 0) line += fmt::format("; the slowest took {}", print_duration(round_ms(Duration(slowest))));
   paragraph.line("operations", line);
 }
@@ -196,7 +193,7 @@ void write_faults(Paragraph& paragraph, const ShownRuns& result) {
     if (fault.skipped > 0) part += fmt::format(" ({} skipped)", grouped(fault.skipped));
     parts.push_back(std::move(part));
   }
-  if (!parts.empty()) paragraph.line("faults", joined(parts, ", "));
+  if (!parts.empty()) paragraph.line("faults", diagrams::joined(parts));
 }
 
 void write_violations(Console& console, Paragraph& paragraph, const ShownRuns& result) {
@@ -232,7 +229,7 @@ void write_violations(Console& console, Paragraph& paragraph, const ShownRuns& r
         }))
       others.push_back(name);
   if (!others.empty())
-    paragraph.line("violation", fmt::format("{}{}", shown.empty() ? "" : "also ", visible(joined(others, ", "))));
+    paragraph.line("violation", fmt::format("{}{}", shown.empty() ? "" : "also ", visible(diagrams::joined(others))));
   for (std::size_t i = 0; i < std::min(most, failures.size()); ++i) {
     const std::string& failure = failures[i];
     const std::size_t first = std::min(failure.find('\n'), failure.size());
@@ -353,8 +350,8 @@ void write_paragraph(Console& console, const ShownRuns& result, bool with_measur
   if (result.verified) paragraph.line("digest", to_string(result.digest) + " (ran twice: same digest)");
   if (console.verbosity > 0) write_details(paragraph, result);
   if (result.idle_mutants)
-    paragraph.line("mutants",
-                   joined(result.plan->mutants, ", ") + " had no effect: the run is the same as with the correct code");
+    paragraph.line("mutants", diagrams::joined(result.plan->mutants) +
+                                  " had no effect: the run is the same as with the correct code");
   if (!result.draw.empty()) paragraph.line("to draw it", result.draw);
   write_debugging_hint(paragraph, result);
 }
@@ -365,7 +362,7 @@ std::string verdict_counts(const std::vector<Tally>& tallies) {
   for (const TestVerdict verdict : {TestVerdict::passed, TestVerdict::violated, TestVerdict::undecided})
     if (const auto count = std::ranges::count(tallies, verdict, &Tally::verdict))
       parts.push_back(fmt::format("{} {}", count, opening_word(verdict)));
-  return fmt::format("{}: {}", counted(tallies.size(), "result"), joined(parts, ", "));
+  return fmt::format("{}: {}", counted(tallies.size(), "result"), diagrams::joined(parts));
 }
 
 /// Whether its row in a table leaves nothing that a reader should know.

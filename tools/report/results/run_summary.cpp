@@ -2,7 +2,6 @@
 #include "tools/report/results/run_summary.hpp"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 #include <variant>
 

@@ -1,8 +1,6 @@
 // Progress goes to stderr, so that stdout is the same however long minimizing takes.
 #include "tools/report/results/shrink_progress.hpp"
 
-#include <string>
-
 #include <fmt/format.h>
 
 #include "sim/plan/backend.hpp"

@@ -1,7 +1,6 @@
 // Several doubts with one cause are shown as that cause.
 #include "tools/report/verdict/tally_text.hpp"
 
-#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>

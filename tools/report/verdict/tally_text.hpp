@@ -1,10 +1,7 @@
 // A tally in words, so that every command shows a verdict in the same way. No text here is escaped yet.
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/plan/doubts.hpp"

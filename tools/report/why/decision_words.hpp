@@ -2,7 +2,6 @@
 // run.
 #pragma once
 
-#include <cstddef>
 #include <string>
 #include <vector>
 

@@ -31,8 +31,7 @@ constexpr std::array<std::string_view, 4> tables{"failover", "membership", "lock
 
 /// Whether the view applies to the system. The lock view can also draw mere beliefs, but those alone are not locks.
 bool table_applies_to(std::string_view table, const diagrams::TraceHeader& header) {
-  return table != "lock" || std::any_of(header.intervals.begin(), header.intervals.end(),
-                                        [](const diagrams::TraceInterval& interval) { return interval.wants; });
+  return table != "lock" || std::ranges::any_of(header.intervals, &diagrams::TraceInterval::wants);
 }
 
 /// The pages of a view, or none if it does not apply to this run.

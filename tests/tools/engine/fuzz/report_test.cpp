@@ -236,12 +236,11 @@ TEST_CASE("what a clean campaign rules out") {
   CHECK(tools::rate_ruled_out(3'000) == doctest::Approx(0.001).epsilon(0.01));
 }
 
-TEST_CASE("a record is read back from its line") {
+TEST_CASE("a record is read back from a worker's answer") {
   const SeedRecord record = record_of(7, true);
-  const std::string line = line_of(record);
-  CHECK(line.find('\n') == std::string::npos);
-  CHECK(line_of(read_record(line)) == line);
-  const SeedRecord again = read_record(line);
+  const SeedRecord again = unpacked_record(packed_text(record));
+  CHECK(packed_text(again) == packed_text(record));
+  CHECK(again.obligations.size() == record.obligations.size());
   CHECK(again.failure->signature == record.failure->signature);
   CHECK(again.claims.size() == record.claims.size());
   CHECK(again.digest == record.digest);

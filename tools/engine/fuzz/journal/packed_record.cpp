@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "sim/language/words.hpp"
+#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
 #include "tools/engine/verdict/record_json.hpp"
 
@@ -124,6 +126,13 @@ SeedRecord RecordPacker::read(const Json& line) const {
   }
   read_rare(rare, record);
   return record;
+}
+
+SeedRecord unpacked_record(std::string_view text) {
+  RecordPacker packer;
+  for (const std::string_view line : sim::parts_of(text, '\n'))
+    if (const Json json = scenario::parse_json(line); !packer.learn(json)) return packer.read(json);
+  throw std::out_of_range("a worker's answer has no record");
 }
 
 }  // namespace orrery::campaign

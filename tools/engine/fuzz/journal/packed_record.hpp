@@ -36,4 +36,8 @@ class RecordPacker {
   std::map<std::string, std::uint64_t> obligation_numbers_;  // by the line that defines each
 };
 
+/// One record with its names, as a worker sends it, and back.
+[[nodiscard]] inline std::string packed_text(const SeedRecord& record) { return RecordPacker().lines_of(record); }
+[[nodiscard]] SeedRecord unpacked_record(std::string_view text);
+
 }  // namespace orrery::campaign

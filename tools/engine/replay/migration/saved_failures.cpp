@@ -2,7 +2,6 @@
 #include "tools/engine/replay/migration/saved_failures.hpp"
 
 #include <cstdint>
-#include <filesystem>
 #include <string>
 #include <system_error>
 #include <utility>
