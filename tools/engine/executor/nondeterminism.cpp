@@ -10,7 +10,6 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/lost_run.hpp"
 #include "tools/engine/executor/outputs.hpp"
-#include "tools/engine/executor/syscall_difference.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::tools {

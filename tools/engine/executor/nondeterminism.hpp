@@ -33,4 +33,9 @@ inline constexpr std::string_view causes_in_binaries =
 [[noreturn]] void throw_nondeterminism(const sim::Plan& plan, const RunSpec& spec,
                                        const diagrams::Difference& difference);
 
+/// Repeats the run in this process until the system calls of two repetitions differ: at least twice, and for at most
+/// about ten seconds. Returns that call as both made it, or an empty string. With unmodified binaries, that is usually
+/// the call through which the host leaked in, long before any message or line of output differs.
+[[nodiscard]] std::string first_differing_syscall(const sim::Plan& plan, const RunSpec& spec);
+
 }  // namespace orrery::tools

@@ -1,6 +1,4 @@
 // The logs can be hundreds of megabytes, so they are written to temporary files and compared line by line.
-#include "tools/engine/executor/syscall_difference.hpp"
-
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -12,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "tools/base/input/environment_variables.hpp"
+#include "tools/engine/executor/nondeterminism.hpp"
 
 namespace orrery::tools {
 namespace {

@@ -40,10 +40,6 @@ std::string_view view_of_list(const std::vector<T>& list) {
                       : std::string_view(reinterpret_cast<const char*>(list.data()), list.size() * sizeof(T));
 }
 template <class T>
-std::string bytes_of_list(const std::vector<T>& list) {
-  return std::string(view_of_list(list));
-}
-template <class T>
 std::vector<T> list_of_bytes(std::string_view bytes) {
   std::vector<T> list(bytes.size() / sizeof(T));
   if (!list.empty()) std::memcpy(list.data(), bytes.data(), list.size() * sizeof(T));
@@ -93,14 +89,14 @@ class ExpansionJobs {
     pool_.emplace(limits.jobs, [&expander, &shared = *shared_](std::string_view paths) {
       expander.share_through(shared);
       const Expansion expansion = expander.expand(list_of_bytes<std::uint32_t>(paths));
-      std::string answer = bytes_of_list(std::vector{Totals{expansion.left_out, expansion.events, expansion.checkers}});
+      std::string answer(view_of_list(std::vector{Totals{expansion.left_out, expansion.events, expansion.checkers}}));
       return std::move(answer.append(view_of_list(expansion.successors)));
     });
   }
 
   [[nodiscard]] std::size_t out() const { return jobs_.size(); }
   void hand_out(Job job) {
-    if (pool_) pool_->submit(bytes_of_list(job.paths));
+    if (pool_) pool_->submit(std::string(view_of_list(job.paths)));
     jobs_.push_back(std::move(job));
   }
   /// REQUIRES: out() > 0.

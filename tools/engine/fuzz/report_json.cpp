@@ -42,16 +42,15 @@ using Text = std::string;
 using Texts = std::vector<std::string>;
 
 Json json_of(const std::string& name, const ClaimTally& claim, tools::ClaimStatus status) {
-  Json json{{"name", name},
-            {"kind", word_of(claim.kind)},
-            {"status", word_of(status)},
-            {"checks", claim.checks},
-            {"judged", claim.judged},
-            {"reached", claim.reached},
-            {"violated", claim.violated},
-            {"ignored", claim.ignored}};
-  json["first_reached"] = claim.first_reached ? Json(*claim.first_reached) : Json();
-  return json;
+  return {{"name", name},
+          {"kind", word_of(claim.kind)},
+          {"status", word_of(status)},
+          {"checks", claim.checks},
+          {"judged", claim.judged},
+          {"reached", claim.reached},
+          {"violated", claim.violated},
+          {"ignored", claim.ignored},
+          {"first_reached", claim.first_reached ? Json(*claim.first_reached) : Json()}};
 }
 
 ClaimTally read_claim(const Json& json) {

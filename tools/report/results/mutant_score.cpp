@@ -17,55 +17,21 @@ std::string how_it_failed(const sim::RunResult& result) {
   return result.violation ? result.violation->claim : std::string(name_of(result.outcome));
 }
 
-class Search {
- public:
-  Search(const scenario::Scenario& scenario, const scenario::Scenario* right, const sim::Strategy& strategy,
-         MutantScore& score)
-      : scenario_(scenario), right_(right), strategy_(strategy), score_(score) {}
-
-  void run(std::uint64_t first_seed, std::uint64_t attempts) {
-    if (strategy_.kind != sim::StrategyKind::guided) {
-      for (std::uint64_t i = 0; i < attempts; ++i)
-        if (finds({first_seed + i, {}})) return;
-      return;
-    }
-    sim::Guided guided([first_seed](std::uint64_t n) { return first_seed + n; });
-    while (score_.attempts < attempts) {
-      std::vector<sim::Attempt> generation = guided.next_generation();
-      if (generation.size() > attempts - score_.attempts) generation.resize(attempts - score_.attempts);
-      for (const sim::Attempt& attempt : generation) {
-        std::vector<std::uint64_t> features;
-        if (finds(attempt, &features)) return;
-        static_cast<void>(guided.learn(attempt, features));
-      }
-    }
+/// Makes attempts until `finds(attempt, features)` returns true. It fills in the features of the attempt's run.
+void try_attempts(const sim::Strategy& strategy, std::uint64_t first_seed, std::uint64_t attempts, const auto& finds) {
+  std::vector<std::uint64_t> features;
+  if (strategy.kind != sim::StrategyKind::guided) {
+    for (std::uint64_t i = 0; i < attempts; ++i)
+      if (finds(sim::Attempt{first_seed + i, {}}, features)) return;
+    return;
   }
-
- private:
-  /// Whether the attempt failed because of the mutant. If so, records how in the score.
-  bool finds(const sim::Attempt& attempt, std::vector<std::uint64_t>* features = nullptr) {
-    const RunSpec spec = spec_of(scenario_.plan, strategy_, attempt);
-    sim::Attempted attempted = run_here(scenario::plan_of(scenario_, attempt.seed), spec);
-    ++score_.attempts;
-    score_.events += attempted.result.events;
-    if (features != nullptr) *features = std::move(attempted.features);
-    std::string what = how_it_failed(attempted.result);
-    if (what.empty()) return false;
-    if (right_ != nullptr && how_it_failed(run_here(scenario::plan_of(*right_, attempt.seed), spec).result) == what) {
-      if (score_.also_right++ == 0) score_.right_fails = std::move(what);
-      return false;
+  sim::Guided guided([first_seed](std::uint64_t n) { return first_seed + n; });
+  for (std::uint64_t made = 0; made < attempts;)
+    for (const sim::Attempt& attempt : guided.next_generation()) {
+      if (made++ == attempts || finds(attempt, features)) return;
+      static_cast<void>(guided.learn(attempt, features));
     }
-    score_.found = true;
-    score_.attempt = attempt;
-    score_.what = std::move(what);
-    return true;
-  }
-
-  const scenario::Scenario& scenario_;
-  const scenario::Scenario* right_;
-  const sim::Strategy& strategy_;
-  MutantScore& score_;
-};
+}
 
 }  // namespace
 
@@ -73,7 +39,24 @@ MutantScore score(const scenario::Scenario& scenario, const scenario::Scenario* 
                   std::uint64_t first_seed, std::uint64_t attempts) {
   MutantScore score;
   const auto begin = std::chrono::steady_clock::now();
-  Search(scenario, right, strategy, score).run(first_seed, attempts);
+  // An attempt counts only if it failed because of the mutant.
+  try_attempts(strategy, first_seed, attempts, [&](const sim::Attempt& attempt, std::vector<std::uint64_t>& features) {
+    const RunSpec spec = spec_of(scenario.plan, strategy, attempt);
+    sim::Attempted attempted = run_here(scenario::plan_of(scenario, attempt.seed), spec);
+    ++score.attempts;
+    score.events += attempted.result.events;
+    features = std::move(attempted.features);
+    std::string what = how_it_failed(attempted.result);
+    if (what.empty()) return false;
+    if (right != nullptr && how_it_failed(run_here(scenario::plan_of(*right, attempt.seed), spec).result) == what) {
+      if (score.also_right++ == 0) score.right_fails = std::move(what);
+      return false;
+    }
+    score.found = true;
+    score.attempt = attempt;
+    score.what = std::move(what);
+    return true;
+  });
   const auto took = std::chrono::steady_clock::now() - begin;
   score.wall_ns = static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::nanoseconds>(took).count());
   return score;
