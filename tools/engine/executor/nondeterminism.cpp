@@ -6,12 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "algorithms/catalog.hpp"
 #include "sim/trace/recorder.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/executor/lost_run.hpp"
 #include "tools/engine/executor/outputs.hpp"
-#include "tools/engine/executor/syscall_difference.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::tools {
