@@ -1,5 +1,5 @@
 // Finds the settings that are outside their sensible ranges, defaults included. They are legal and often harmless, so
-// only the report of a run that does not work names them (sim/run/settings_remarks.hpp).
+// only the report of a run that does not work names them (sim/run/settings_remarks.cpp).
 #pragma once
 
 #include <string>

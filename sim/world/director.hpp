@@ -1,5 +1,5 @@
 // A director injects the faults of a run. The world tells it of every event, and runs the fault events that it has
-// scheduled. The director of a scenario is ScenarioDriver, in sim/faults/.
+// scheduled. The director of a scenario is ScenarioDriver, in sim/driver/.
 #pragma once
 
 #include <cstdint>

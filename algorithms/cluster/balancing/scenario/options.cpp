@@ -62,7 +62,7 @@ OptionValues with_plain_retries(OptionValues own) {
           .sensible(8, 1024),
       option("weight", &Options::weight, "a backend's weight relative to the others", 1, 1000)
           .local_to("backends")
-          .needing("; !balancer.policy=round_robin")
+          .needing("!balancer.policy=round_robin")
           .sensible(1, 100),
       option("standby", &Options::standby, "a backend gets no requests until an operator adds it with `join`")
           .local_to("backends")
@@ -117,7 +117,7 @@ OptionValues with_plain_retries(OptionValues own) {
               "if less than this fraction of the backends is healthy, a balancer uses all of them (Envoy's panic "
               "threshold); 0: never")
            .local_to("servers")
-           .needing("; health.checks/outlier.interval/monitors")
+           .needing("health.checks/outlier.interval/monitors")
            .sensible(per_mille(100), per_mille(600))
            .or_zero(),
        option("timeout", &B::timeout,
@@ -256,7 +256,7 @@ OptionValues with_plain_retries(OptionValues own) {
       "slow_start", &Options::slow_start,
       {option("window", &SlowStartOptions::window, "time that a recovered backend takes to ramp up to its full weight")
            .local_to("servers")
-           .needing("; !balancer.policy=round_robin")
+           .needing("!balancer.policy=round_robin")
            .sensible(percent_of(50, "balancer.timeout"), multiple_of(10, "balancer.timeout"))
            .at_most(15min)
            .or_zero(),
