@@ -207,7 +207,8 @@ class ClaimsBinder {
     else if (std::ranges::count(system.bundles, system.name, &BundleSpec::name) > 0)
       add_named(binding_.root, system.name, defaults);
     else
-      for (const Binding::KnownClaim& claim : binding_.claims) defaults.by_name.insert(claim.name);
+      for (const Binding::KnownClaim& claim : binding_.claims)  // select_history() adds an optional history check
+        if (claim.name != linearizable_claim.name || !has_default_history()) defaults.by_name.insert(claim.name);
     added_.in_groups.merge(defaults.by_name);
     added_.in_groups.merge(defaults.in_groups);
   }
@@ -235,6 +236,8 @@ class ClaimsBinder {
         selection.has_defaults = true;
         return;
       }
+      // The variants of a file may use several systems, of which only some record a history.
+      if (out && name == linearizable_claim.name && binding_.system.history.model.empty()) return;
       add_named(item, name, selection);
       if (!out) plan_.named_claims.push_back(name);
       binding_.asked_for.push_back(item.text);
