@@ -9,6 +9,7 @@
 #include "algorithms/spec/record_checker.hpp"
 #include "sim/driver/outage.hpp"
 #include "sim/driver/scenario_driver.hpp"
+#include "sim/language/words.hpp"
 #include "sim/run/obligation_parts.hpp"
 
 namespace orrery::sim {
@@ -26,8 +27,8 @@ class LivenessObligations {
   /// A time limit that is longer than the rest of the run cannot expire, so a stuck system would pass silently.
   void list_late_recovery() {
     if (plan_.steps_only || plan_.system->runs_programs || world_.quiet_since() > world_.now()) return;
-    const auto open = std::ranges::find_if(result_.claims, [](const ClaimReport& claim) {
-      return is_unmet_liveness(claim) && claim.checks > 0 && !claim.excused;
+    const auto open = std::ranges::find_if(result_.claims, [this](const ClaimReport& claim) {
+      return is_unmet_liveness(claim) && claim.checks > 0 && !claim.excused && !is_waived_by_stop(claim);
     });
     if (open != result_.claims.end())
       list_.raise(doubts::liveness,
@@ -70,6 +71,7 @@ class LivenessObligations {
     } else if (!claim.excused && claim.checks > 0) {
       reason += "the run ended before its time limit";
       remedy = remedy_for_short_run(claim.info.name);
+      is_waived |= is_waived_by_stop(claim);
     } else if (!outage.empty()) {
       reason = outage;
       remedy = "let enough nodes come back, and end all partitions";
@@ -93,6 +95,12 @@ class LivenessObligations {
   }
 
  private:
+  /// A scenario with "stop" asks about the time up to that condition, unless it names or defines the property.
+  [[nodiscard]] bool is_waived_by_stop(const ClaimReport& claim) const {
+    return plan_.stop && world_.stopped() && !contains(plan_.named_claims, claim.info.name) &&
+           !std::ranges::contains(plan_.written_claims, claim.info.name, &WrittenClaim::id);
+  }
+
   [[nodiscard]] std::string remedy_for_short_run(std::string_view property) const {
     const auto deadline = std::ranges::find(plan_.deadlines, property, &DefaultDeadline::property);
     return fmt::format(R"(set a longer "{}": after the faults, the property has {})",
