@@ -49,8 +49,8 @@ void list_fault(ObligationCollector& run, std::size_t index) {
   if (met > 0) return run.list.waive(std::move(id), met, "");
   const auto [what, remedy] = explain_unmet_fault(run, index);
   std::string reason = fmt::format(R"(the fault "{}" {})", action.id, what);
-  // A single run need not fire what its seed might have left out, and only a campaign needs a seed that includes it.
-  const bool is_owed = state.in_run ? !action.is_optional() || run.plan.has_other_runs() : run.plan.is_fuzzed();
+  // The few seeds of `run` need not fire what they might as well have left out. A campaign has to.
+  const bool is_owed = run.plan.is_fuzzed() || (state.in_run && !action.is_optional());
   if (!is_owed || run.plan.is_minimized) return run.list.waive(std::move(id), 0, std::move(reason));
   Obligation& own = run.list.count(std::move(id), 0, doubts::fault, std::move(reason), remedy);
   own.needs_batch = action.is_optional();

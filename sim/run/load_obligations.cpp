@@ -115,7 +115,8 @@ void list_mix(ObligationCollector& run, const StreamSetup& stream) {
       run.list.count(
           obligation_id(topics::operation, kind_in_mix(stream, name)), 0, doubts::operation,
           fmt::format(R"("{}" is in the "mix" of the workload "{}", but was never drawn)", name, stream.workload),
-          "give it more weight, or run more operations");
+          run.plan.quiet ? R"(remove it, or remove "randomness": "quiet", which always draws the same operation)"
+                         : "give it more weight, or run more operations");
 }
 
 void list_kinds_of_operation(ObligationCollector& run) {
@@ -181,8 +182,7 @@ void list_scripted(ObligationCollector& run, const ScriptedOperation& operation,
                       run.plan.expect.operations.contains(operation.id) ||
                       holds_without_failure(run.plan, operation.command, state.outcome);
   std::string reason = fmt::format("the scripted operation `{}` {}", operation.text, ending_text(state));
-  if (is_optional && !run.plan.has_other_runs())
-    return run.list.waive(std::move(id), is_met ? 1 : 0, std::move(reason));
+  if (is_optional && !run.plan.is_fuzzed()) return run.list.waive(std::move(id), is_met ? 1 : 0, std::move(reason));
   const std::string remedy = fmt::format(R"({}; if that is intended, give the operation "expect": "{}")", see_diagram,
                                          state.done ? name_of(state.outcome) : "open");
   run.list.count(std::move(id), is_met ? 1 : 0, doubts::operation, std::move(reason), remedy).needs_batch = is_optional;

@@ -22,6 +22,18 @@ namespace {
 /// A scenario accepts this by leaving the assertion out.
 constexpr DoubtSpec idle_assertion{"unchecked.assertion", DoubtKind::unexercised, {}};
 
+/// Whether the condition can be true only in a run that includes some fault with a `chance`.
+bool needs_optional_fault(const Plan& plan, const Condition& condition) {
+  const auto is_optional_fault = [&](const ConditionLiteral& literal) {
+    const auto* const atom = std::get_if<FaultAtom>(&literal.atom);
+    if (atom == nullptr || literal.negated) return false;
+    const auto fault = std::ranges::find(plan.faults, atom->id.text, &Action::id);
+    return fault != plan.faults.end() && fault->is_optional();
+  };
+  return std::ranges::all_of(condition.any_of,
+                             [&](const Conjunction& each) { return std::ranges::any_of(each, is_optional_fault); });
+}
+
 class PropertyObligations {
  public:
   explicit PropertyObligations(ObligationCollector& run) : run_(run) {}
@@ -57,6 +69,9 @@ class PropertyObligations {
         if (is_main) list_.waive(id_of(claim), 0, fmt::format(R"("check" leaves out {})", name));
       } else if (is_assertion(name)) {
         list_assertion(claim);
+      } else if (written != plan_.written_claims.end() && claim.info.kind == ClaimKind::sometimes &&
+                 !plan_.is_fuzzed() && needs_optional_fault(plan_, written->condition)) {  // owed like the fault
+        list_.waive(id_of(claim), claim.holds ? 1 : 0, fmt::format("{} was never reached", name));
       } else if (written != plan_.written_claims.end()) {
         list_written(claim,
                      driver_of(world_).written()[static_cast<std::size_t>(written - plan_.written_claims.begin())]);

@@ -381,7 +381,10 @@ class GeneratedScenarios(Commands):
                 continue
             with self.subTest(kind=kind, way=way, obligation=obligation):
                 self.assertIn(obligation, met)
-                done = self.orrery(*draw.choice((("fuzz", "--seeds=8"), ("run",))), self.write(broken), "--json")
+                command = draw.choice((("fuzz", "--seeds=8"), ("run",)))
+                if obligation == "fault:maybe":  # only a campaign owes a fault with a chance
+                    command = ("fuzz", "--seeds=8")
+                done = self.orrery(*command, self.write(broken), "--json")
                 self.assertIn(done.returncode, (2, 4), done.stderr)
                 if done.returncode == 4:
                     self.assertIn(obligation, [each["id"] for each in json.loads(done.stdout)["results"][0]["doubts"]])
