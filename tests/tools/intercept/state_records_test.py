@@ -67,7 +67,7 @@ class StateRecords(ScenarioRuns):
 
     def test_what_only_resembles_a_record_is_reported(self) -> None:
         self.write(printing(n1=['{"raft": "leader", "term": }', {"lock": "acquired"}]))
-        report = self.call("run", "s.json", status=0)
+        report = self.call("run", "s.json", status=4)
         self.assertIn("n1 printed a state record that is not valid JSON", report)
         self.assertIn('"lock" is none of waiting, held', report)
         self.write(printing(n1=[{"lock": "acquired"}]))
@@ -85,7 +85,8 @@ class StateRecords(ScenarioRuns):
         for packet, is_promise in (("never", False), ("before", False), ("after", True)):
             with self.subTest(packet):
                 system = {"nodes": {"n1, n2": f"python3 -S v.py {{node}} {packet}"}, "files": {"v.py": FORGETFUL}}
-                result = self.result(system, int(is_promise), faults=faults, budget="none", duration="3s")
+                result = self.result(system, int(is_promise), faults=faults, budget="none", duration="3s",
+                                     check=["programs", "!unchecked.network"])
                 self.assertEqual([each["claim"] for each in result["violations"]], ["raft.monotonic_term"] * is_promise)
 
     def test_a_restart_by_policy_resets_the_commit_index(self) -> None:
@@ -111,7 +112,7 @@ class StateRecords(ScenarioRuns):
 
     def test_a_misspelled_field_is_no_pass(self) -> None:
         self.write(printing(n1=[{"state": {"epoch": 1}}]), check=["!defaults", {"id": "low", "never": "n1.epok > 5"}])
-        report = self.call("run", "s.json", status=0)
+        report = self.call("run", "s.json", status=4)
         self.assertIn('reads the field "epok", but the programs printed only epoch', report)
         self.assertIn("can never be",
                       self.refuses(printing(n1=[]), check=["!defaults", {"id": "x", "never": "n1.role == 'boss'"}]))
@@ -133,7 +134,7 @@ class StateRecords(ScenarioRuns):
 
         faults = [{"at": "1s", "pause": "n3", "for": "100ms"}]
         self.violates("raft.catches_up", system([{"raft": "follower", "commit": 2}]), faults=faults)
-        self.passes(system([]), faults=faults)
+        self.passes(system([]), faults=faults, check=["programs", "!unchecked.network", "!evidence.load"])
 
     @slow
     def test_a_follower_that_stops_following_after_the_faults_is_a_violation(self) -> None:
@@ -145,17 +146,28 @@ class StateRecords(ScenarioRuns):
 
         faults = [{"at": "200ms", "pause": "n3", "for": "10ms"}]
         self.violates("raft.catches_up", system(15), faults=faults)
-        self.passes(system(95), faults=faults)
+        self.passes(system(95), faults=faults, check=["programs", "!unchecked.network"])
 
     def test_an_endless_fault_is_accepted_if_only_rules_of_records_have_deadlines(self) -> None:
         self.passes(printing(n1=[]), faults=[{"every": "1s", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
-                    check=["programs", "!programs.answers", "!programs.comes_back"])
+                    check=["programs", "!programs.answers", "!programs.comes_back", "!evidence.checks"])
 
     def test_the_records_of_servers_without_clients_count_as_operations(self) -> None:
         rings = [{"ring": ["a"], "owners": {"k": "a"}}] * 5
         self.write(printing(n1=rings), faults=[{"at": "250ms", "pause": "n1", "for": "10ms"}], budget={"nodes": 1},
                    recovery="2s", duration="3s", check=["!defaults", "ring"])
         self.call("fuzz", "s.json", "--seeds", "1", status=0)
+
+    def test_a_campaign_owes_no_optional_fault_that_the_programs_give_no_occasion(self) -> None:
+        rings = [{"ring": ["a"], "owners": {"k": "a"}}] * 5
+        optional = [{"at": "1s", "pause": "leader", "for": "10ms"}, {"at": "1s", "tcp_reset": "n1"},
+                    {"when": "fact StateChanged by leader", "pause": "trigger", "for": "10ms"}]
+        faults = [{"at": "250ms", "pause": "n1", "for": "10ms"}, *({**each, "chance": 0.5} for each in optional)]
+        rest = {"budget": {"nodes": 1}, "recovery": "1s", "duration": "3s", "check": ["!defaults", "ring"]}
+        self.write(printing(n1=rings), faults=faults, **rest)
+        self.fuzz("1..6", status=0)
+        self.write(printing(n1=rings), faults=[faults[0], {**faults[0], "id": "rare", "chance": 0.000001}], **rest)
+        self.assertIn('"rare" was left out by its "chance"', self.fuzz("1", status=4)[0])
 
     def test_a_missing_file_of_the_project_is_reported_with_its_command(self) -> None:
         system = {**printing(n1=[]), "needs": {"{cwd}/node_modules": "npm ci"}}
@@ -169,7 +181,7 @@ class StateRecords(ScenarioRuns):
 
     def test_rules_without_records_raise_no_doubt_about_a_pending_fault(self) -> None:
         self.write(printing(n1=[]), faults=[{"when": "fact Logged", "chance": 1, "pause": "n1", "for": "1s"}])
-        self.assertNotIn("catches_up", self.call("run", "s.json", status=0))
+        self.assertNotIn("catches_up", self.call("run", "s.json", status=4))  # the fault never fires
 
     def test_a_gap_in_the_log_is_reported(self) -> None:
         records = [{"raft": "follower", "base": 0, "from": start, "entries": [[1, start]]} for start in (1, 5)]

@@ -2,6 +2,7 @@
 #include "tools/intercept/checks/state_checks.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -16,6 +17,7 @@
 #include "sim/driver/scenario_driver.hpp"
 #include "sim/measure/running_statistics.hpp"
 #include "sim/plan/bind_names.hpp"
+#include "sim/plan/fault_kinds.hpp"
 #include "sim/plan/syscall_trigger.hpp"
 #include "tools/intercept/linux/net/segment.hpp"
 #include "tools/intercept/nodes/facts.hpp"
@@ -55,6 +57,20 @@ bool waits_for_state(const sim::Action& action) {
          });
 }
 
+/// Whether correct programs may never give the fault an occasion, however many seeds are run.
+bool depends_on_programs(const sim::World& world, const sim::Action& action, bool had_target) {
+  const sim::FaultKind& kind = sim::fault_kind(action.verb);
+  using enum sim::Verb;
+  constexpr std::array of_sockets{dns_slow, dns_fail, dns_stale, tcp_reset, tcp_truncate, tcp_drop_idle};
+  const bool needs_io =
+      kind.target == sim::FaultTarget::messages || kind.disk || std::ranges::count(of_sockets, action.verb) > 0;
+  const bool blocks_links =
+      kind.target == sim::FaultTarget::link || kind.target == sim::FaultTarget::partition || action.verb == isolate;
+  return waits_for_state(action) || sim::waits_for_syscall(action) ||
+         (!had_target && sim::any_selector(action, names_role)) ||
+         (action.is_optional() && (needs_io || (blocks_links && world.counters().sent == 0)));
+}
+
 }  // namespace
 
 std::vector<spec::RecordKind> printed_record_kinds() { return spec::record_kinds(NewDataTest()); }
@@ -92,9 +108,8 @@ void waive_inapplicable_faults(const sim::World& world, RunNotes& notes) {
   for (std::size_t i = 0; i < faults.size(); ++i) {
     const sim::Action& action = faults[i];
     const sim::Faults::ActionState& state = sim::faults_of(world).actions()[i];
-    if (!action.chance || !state.in_run) continue;
-    const bool met_nothing = state.fired > 0 || (state.had_target && sim::waits_for_syscall(action));
-    if (met_nothing || waits_for_state(action) || (!state.had_target && sim::any_selector(action, names_role)))
+    // One seed that owes the fault would outweigh all that waive it, so this also covers those that leave it out.
+    if (action.chance && (state.fired > 0 || depends_on_programs(world, action, state.had_target)))
       notes.writer().waive(
           sim::obligation_id(sim::topics::fault, action.id), 0,
           fmt::format(R"(the fault "{}" waits for something that the programs did not do)", action.id));
