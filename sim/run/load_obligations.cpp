@@ -86,6 +86,7 @@ void require_checks(ObligationCollector& run) {
   const std::string_view remedy = run.plan.system->evidence_advice.no_checks;
   const bool has_faults = std::ranges::any_of(run.plan.faults, breaks_something);
   if (!has_faults && !owes_faults(run.plan)) return;
+  if (!run.plan.expect.statistics.empty()) return;  // a limit is a check, and has an obligation of its own
   if (evidence.faults_fired > 0 && evidence.checks_after_fault == 0)
     run.list.raise(doubts::no_checks, "nothing was checked after a fault", remedy).needs_batch = !has_faults;
   else if (run.plan.is_fuzzed() && driver_of(run.world).checks(run.world) == 0)
