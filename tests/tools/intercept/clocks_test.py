@@ -35,7 +35,7 @@ class Clocks(ScenarioRuns):
 
     def test_the_uptime_is_long_at_first_and_short_after_a_power_failure(self) -> None:
         faults = [{"at": "1s", "crash": "n1", "lose": "nothing", "for": "1s"}, {"at": "3s", "crash": "n1", "for": "1s"}]
-        self.passes(UPTIME, faults=faults)
+        self.passes(UPTIME, faults=faults, check=["programs", "!evidence.checks"])
         self.assertEqual([int(words[1]) for words in self.printed()], [100_000, 100_002, 30])
 
     def test_a_loop_that_watches_the_clock_ends_after_few_rounds(self) -> None:

@@ -69,7 +69,8 @@ class WithImages(Projects):
         needs.program("curl")
         self.new_in_image({"web": {}, "other": {"command": "valkey-server"}})
         self.assertIn("http://web:80/", self.scenario()["system"]["drivers"]["visitor"])
-        report = self.call("fuzz", "x", "--seeds", "1", "--jobs", "1", "--json", status=0)
+        few_seeds = '--set=check+=["!unchecked.fault"]'  # one seed leaves some faults out
+        report = self.call("fuzz", "x", "--seeds", "1", "--jobs", "1", "--json", few_seeds, status=0)
         self.assertEqual(json.JSONDecoder().raw_decode(report)[0]["results"][0]["outcomes"]["pass"], 1)
 
     def test_settings_reach_the_container(self) -> None:

@@ -24,7 +24,13 @@ def power_failure(at: str) -> dict:
     return {"at": at, "crash": "n1", "for": "100ms"}
 
 
-class Configuration(ImageRuns):
+class Containers(ImageRuns):
+    def passes_for_all_users(self, system: dict, **rest: object) -> None:
+        """The nodes only print what they see after a fault, and the test checks that."""
+        super().passes_for_all_users(system, **{"check": ["programs", "!evidence.checks"], **rest})
+
+
+class Configuration(Containers):
     def test_a_node_needs_no_command_line(self) -> None:
         entry = script("/entry", 'echo "$$ $PWD $(id) $HOME $COLOR $HOSTNAME $1"; exec sleep 1000')
         image = self.image([entry], Entrypoint=["/entry"], Cmd=["a b"], User="app", WorkingDir="/new",
@@ -144,7 +150,8 @@ class Configuration(ImageRuns):
         self.assertIn("image image.tar was sha256:", self.call("run", str(saved), status=1))
 
     def test_a_shell_opens_in_the_image_also_after_its_command_has_ended(self) -> None:
-        self.write({"images": {"n1": self.image(Cmd=["sh", "-c", "echo kept > /file; sleep 2"])}}, check=[])
+        self.write({"images": {"n1": self.image(Cmd=["sh", "-c", "echo kept > /file; sleep 2"])}},
+                   check=["!programs.runs_on"])
         for at in ("1s", "3s"):
             self.assertIn("kept",
                           self.call("shell", "s.json", "--at", at, "--node", "n1", "--", "cat", "/file", status=0))
@@ -152,7 +159,7 @@ class Configuration(ImageRuns):
         self.assertEqual((self.directory / "files/n1/file").read_text(), "kept\n")
 
 
-class Users(ImageRuns):
+class Users(Containers):
     def test_ids_change_as_on_linux(self) -> None:
         needs.root()
         image = self.image([self.compiled("credentials")])
@@ -191,7 +198,7 @@ class Users(ImageRuns):
         self.expect(self.image([self.compiled("container_probe")]), "container_probe peer", ["5:7"])
 
 
-class ProcessOne(ImageRuns):
+class ProcessOne(Containers):
     def test_it_adopts_orphans_and_ignores_signals(self) -> None:
         self.expect(self.image(), """
             (sleep 5 & echo $! > /pid); grep PPid /proc/$(cat /pid)/status | cut -f 2
@@ -219,7 +226,7 @@ class ProcessOne(ImageRuns):
                     ["starts", "quits", "starts"], ({"at": "2s", "terminate": "n1", "for": "1s"},))
 
 
-class Files(ImageRuns):
+class Files(Containers):
     def test_writes_are_private(self) -> None:
         image = self.image([file("/f", "old\n")], Cmd=["sh", "-c", "cat /f; echo new > /f; rm /bin/ls; sleep 1000"])
         for _ in range(2):
@@ -233,7 +240,7 @@ class Files(ImageRuns):
             [ -e /synced ] && { echo $(cat /f; ls /new /volume/* /host/* 2> /dev/null); sleep 1000; }
             touch /synced; sleep 1.5; touch /volume/synced /host/synced; sync
             echo more >> /f; touch /new /volume/new /host/new; sleep 1000'"""}},
-                   faults=[power_failure("2s")], budget="none", luck="quiet")
+                   faults=[power_failure("2s")], budget="none", luck="quiet", check=["programs", "!evidence.checks"])
         self.call("run", "s.json", "--log", "s.log", status=0)
         self.assertEqual(self.printed(), ["old /host/synced /volume/synced"])
         self.assertEqual(list((self.directory / "host").iterdir()), [])

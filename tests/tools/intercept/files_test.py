@@ -62,7 +62,8 @@ class Files(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             scenario, log = pathlib.Path(directory, "files.json"), pathlib.Path(directory, "run.log")
             scenario.write_text(json.dumps({"orrery": 1, "name": "files", "duration": "3s", "luck": "quiet",
-                                            "system": system, **more}), encoding="utf-8")
+                                            "system": system, "check": ["!evidence.checks"], **more}),
+                                encoding="utf-8")
             ran = subprocess.run([ORRERY, "run", str(scenario), "--log", str(log)], cwd=TESTS,
                                  capture_output=True, text=True, check=False)
             self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)

@@ -77,6 +77,8 @@ server.send(peer.recv(1))
 server.recv(1)
 """
 PORT = "import socket, time\nprint('port', socket.create_server(('', 0)).getsockname()[1])\ntime.sleep(99)"
+# These programs only print what they see, and the test checks that.
+ONLY_OBSERVED = ["programs", "!evidence.checks"]
 
 
 class NetworkChoices(ScenarioRuns):
@@ -106,7 +108,7 @@ class NetworkChoices(ScenarioRuns):
     def test_port_0_differs_between_starts_and_seeds(self):
         ports = []
         for seed in (1, 2):
-            self.passes({"nodes": {"n1": self.python("n1", PORT)}}, seed=seed,
+            self.passes({"nodes": {"n1": self.python("n1", PORT)}}, seed=seed, check=ONLY_OBSERVED,
                         faults=[{"at": "1s", "crash": "n1", "for": "1s"}])
             ports += self.numbers(r"port (\d+)")
         self.assertEqual(len(set(ports)), 4, ports)
@@ -114,7 +116,8 @@ class NetworkChoices(ScenarioRuns):
 
     def test_a_slow_reader_gets_all_data_while_the_killed_server_is_down(self):
         driver = CONNECT + "server.send(b'1500000\\n')\ntime.sleep(2)\nprint('read', len(server.makefile().read()))"
-        self.passes(self.pair(driver), faults=[{"at": "1s", "crash": "s", "lose": "nothing", "permanent": True}])
+        self.passes(self.pair(driver), faults=[{"at": "1s", "crash": "s", "lose": "nothing", "permanent": True}],
+                    check=[*ONLY_OBSERVED, "!evidence.load", "!unchecked.liveness"])
         self.assertEqual(self.numbers(r"read (\d+)"), [1_500_000])
 
     def test_a_missing_answer_is_explained_by_a_half_open_connection(self):
@@ -139,7 +142,7 @@ class NetworkChoices(ScenarioRuns):
         self.write({**system, "drivers_must_end": True}, check=["!defaults", "programs.jobs_finish"],
                    faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "crash": "s", "lose": "nothing"},
                                      {**fault, "pause": "s"}]}])
-        text, _ = self.fuzz("1..12", "--no-shrink", status=1)
+        text, _ = self.fuzz("1..12", "--no-shrink", "--no-baseline", status=1)
         self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
                               ["a request is not answered", "a request waits on a half-open connection",
                                "it waits for a lock or a thread"])
@@ -151,7 +154,7 @@ class NetworkChoices(ScenarioRuns):
         fault = {"at": "1s", "for": "1s"}
         self.write({**system, "drivers_must_end": True}, check=["!defaults", "programs.jobs_finish"],
                    faults=[{"pick": [{**fault, "crash": "s"}, {**fault, "pause": "s"}]}])
-        text, _ = self.fuzz("1..8", "--no-shrink", status=1)
+        text, _ = self.fuzz("1..8", "--no-shrink", "--no-baseline", status=1)
         self.assertCountEqual(re.findall(r"signature +output: d does not end: (.*)", text),
                               ["a read waits for data that is not sent", "a read waits on a half-open connection"])
 
@@ -189,19 +192,20 @@ class NetworkChoices(ScenarioRuns):
         driver = CONNECT + ("import os\nfile = os.open('f', os.O_CREAT | os.O_WRONLY)\n"
                             "for _ in range(30000):\n    server.recv(1)\n    os.write(file, b'x')")
         self.passes({**self.pair(driver), "drivers_must_end": True},
+                    check=[*ONLY_OBSERVED, "!evidence.load", "!unchecked.network"],
                     faults=[{"at": "1s", "crash": "s", "lose": "nothing", "for": "1s"}])
 
     def test_a_killed_client_does_not_reset_its_unfinished_handshake(self):
         server = self.python("s", ONE_AT_A_TIME.replace("peer.send(peer.recv(1))", "print('got', *peer.recv(1))"))
         client = self.python("c", CONNECT + "server.send(b'x')\ntime.sleep(99)")
-        self.passes({"nodes": {"s": server, "c": client}}, check=["!defaults", "programs.runs_on"],
+        self.passes({"nodes": {"s": server, "c": client}}, check=["!defaults", "programs.runs_on", "!evidence.checks"],
                     duration="20s", faults=[{"drop": "Segment[kind==data] c->s", "from": "0s", "for": "600ms"},
                                             {"at": "100ms", "crash": "c", "lose": "nothing", "for": "2s"}])
         self.assertEqual(self.numbers(r"got (\d+)"), [ord("x")] * 2)
 
     def test_a_handshake_that_the_client_gave_up_does_not_block_the_server(self):
         self.passes({"nodes": {"s": self.python("s", ONE_AT_A_TIME)}, "drivers": {"d": self.python("d", RETRIES)},
-                     "drivers_must_end": True},
+                     "drivers_must_end": True}, check=[*ONLY_OBSERVED, "!unchecked.liveness"],
                     faults=[{"drop": "Segment s->d", "from": "500ms", "for": "2s"}])
 
 

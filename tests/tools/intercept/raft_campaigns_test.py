@@ -79,7 +79,7 @@ class Scale(ScenarioRuns):
 class Activity(ScenarioRuns):
     def campaign(self, system: dict, check: list[str]) -> str:
         self.write(system, duration="3s", check=["!defaults", "raft.election_safety", *check])
-        return self.fuzz("1..2", status=4)[0]
+        return self.fuzz("1..2", "-v", status=4)[0]
 
     def test_the_hard_cases_are_counted_over_all_seeds(self) -> None:
         log = {"base": 0, "from": 1, "entries": [[1, "a"], [1, "b"]], "voters": ["n1", "n2"]}
@@ -99,7 +99,7 @@ class Activity(ScenarioRuns):
         self.assertIn("take a snapshot and compact its log every few entries", text)
 
     def test_too_few_leader_changes_are_a_doubt_only_if_the_scenario_asks_for_them(self) -> None:
-        self.write(scripted(n1=[LEADER]), duration="3s", check=["!defaults", "raft"],
+        self.write(scripted(n1=[LEADER]), duration="3s", check=["!defaults", "raft", "!evidence.load"],
                    faults=[{"at": "1s", "pause": "n1", "for": "1s"}])
         self.assertRegex(self.fuzz("1..2", status=0)[0], r"WARNING +2 seeds had only 0 leader changes")
         text = self.campaign(scripted(n1=[LEADER]), ACTIVITIES)

@@ -20,7 +20,8 @@ class Start(ImageRuns):
     def test_the_date_holds_for_the_preparation_and_after_a_crash(self):
         system = {"prepare": {"n1": "date +%F > prepared"}, "nodes": {"n1": "cat prepared; date +%F; sleep 99"}}
         for option, date in (({}, "2023-11-14"), ({"start_date": "2028-02-29"}, "2028-02-29")):
-            self.passes(system | option, faults=[{"at": "1s", "crash": "n1", "lose": "nothing", "for": "1s"}])
+            self.passes(system | option, faults=[{"at": "1s", "crash": "n1", "lose": "nothing", "for": "1s"}],
+                        check=["programs", "!evidence.checks"])
             self.assertEqual(self.printed(), [date] * 4)
 
     def test_a_wrong_date_is_refused(self):
