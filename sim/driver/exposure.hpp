@@ -1,5 +1,5 @@
 // Exposure notes how faults, load and checks overlap in a run, which is the evidence for a pass. It reads the world's
-// counters only when a period with faults begins or ends. An operation that has changed the members or the leader
+// counters only when a period with faults begins or ends. An operation that has changed the members or their roles
 // counts like a fault.
 #pragma once
 
@@ -34,7 +34,7 @@ class Exposure {
       note_operation(world, written);
   }
 
-  /// How many operations have succeeded that change the members or the leader.
+  /// How many operations have succeeded that change the members or their roles.
   [[nodiscard]] std::uint64_t changes_made(const World& world) const;
   /// Whether a fault with an effect was in force at some time between the first operation and the last.
   [[nodiscard]] bool has_met_load(const World& world, const Faults& faults) const;
@@ -61,7 +61,7 @@ class Exposure {
                                                       const World& world, const Faults& faults) const;
 
   Faults::Tally seen_;
-  bool awaits_change_ = false;  // the plan may change the members or the leader, and has not begun to
+  bool awaits_change_ = false;  // the plan may change the members or their roles, and has not begun to
   std::optional<std::uint64_t> checks_before_change_;  // when the first such operation began
   std::vector<Readings> readings_;  // in the order of Plan::faults
 };

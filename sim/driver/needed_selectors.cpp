@@ -87,7 +87,7 @@ class NeededSelectors {
     if (!nodes.terms.empty()) needed_.push_back(std::move(nodes));
   }
 
-  /// Each term on its own, because the property may be that two of them never meet, as in `leader & !n1`.
+  /// Each term on its own, because the property may be that two of them never meet, as in `holder(L) & !n1`.
   void add_subject(const Nodes& nodes) {
     add_constant_part(nodes);
     Nodes kind_of_node;

@@ -1,5 +1,5 @@
 // The selectors without which a property of a scenario says nothing. That no node matches may be just what a property
-// says, as in `never: n1 is leader` or `always: count(suspected(n2)) == 0`. But `never: n1 & n2 is leader` is about no
+// says, as in `never: n1 is primary` or `always: count(suspected(n2)) == 0`. But `never: n1 & n2 is up` is about no
 // node at all, and `always: count(holder(L)) <= 1` shows nothing unless somebody holds L.
 #pragma once
 

@@ -49,7 +49,7 @@ void require_fault(ObligationCollector& run) {
   if (plan.faults.empty()) {
     remedy = plan.system->evidence_advice.no_faults;
   } else if (std::ranges::none_of(plan.faults, counts_as_fault)) {
-    reason = "nothing was broken, and no change of the members or of the leader succeeded";
+    reason = "nothing was broken, and no change of the members or of their roles succeeded";
     remedy = "add a crash, a partition or another fault that breaks something";
     cause = run.first_open_about(topics::script);
   } else if (std::ranges::any_of(run.result.faults, &FaultReport::is_idle)) {

@@ -143,7 +143,8 @@ TEST_CASE("op: a fault asks for something, whenever it fires and its client is f
 
 TEST_CASE("op: what it expects counts, and so does that it never came") {
   const auto verdict = [](const std::string& fault) {
-    return sim::run(plan_of("raft", R"("faults": [)" + fault + "]"), 1).as_expected;
+    const sim::RunResult result = sim::run(plan_of("raft", R"("faults": [)" + fault + "]"), 1);
+    return result.as_expected && result.remarks.doubts.empty();
   };
   CHECK(verdict(R"({"at": "2s", "op": "get x", "client": "me", "expect": "ok none"})"));
   CHECK_FALSE(verdict(R"({"at": "2s", "op": "get x", "client": "me", "expect": "fail"})"));
@@ -214,8 +215,8 @@ TEST_CASE("a vacancy is measured from the last one in the role to the next, and 
       R"({"name": "story", "luck": "quiet", "system": {"kind": "echo"}, "network": {"latency": "1ms"}, "disk": {"sync": "2ms"},)"
       R"( "duration": "45ms", "workload": [{"id": "w", "kind": "words", "clients": 1, "rate": "100/s"}],)"
       R"( "faults": [{"id": "late", "at": "25ms", "drop": "Say", "share": 1}],)"
-      R"( "expect": {"stats": {"echo.idle.max": "22ms", "echo.idle.min": "8ms", "echo.idle.count": 3, "w.latency.max": "4ms",)"
-      R"( "w.latency.count": 3, "echo.idle.after(late).count": 1, "echo.idle.after(late).max": "20ms"}}})";
+      R"( "expect": {"stats": {"echo.idle.max": "22ms", "echo.idle.min": "8ms", "echo.idle.count": 3, "w.latency.p50": "4ms",)"
+      R"( "w.latency.count": 4, "echo.idle.after(late).count": 1, "echo.idle.after(late).max": "20ms"}}})";
   const sim::RunResult result = sim::run(load("story.json", text, std::span(&system, 1)).front(), 1);
   for (const auto& report : result.expectations) CHECK_MESSAGE(report.ok, report.what, ": ", report.actual);
   CHECK(result.expectations.size() == 8);
