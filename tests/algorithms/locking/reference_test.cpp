@@ -26,7 +26,7 @@ using Changes = std::vector<std::pair<std::string, std::string>>;
 /// The bundled scenario, checking only this property or bundle.
 scenario::Scenario judged_by(const std::string& check, const std::string& file, scenario::LoadOptions options) {
   const std::string path = "scenarios/locking/" + file + ".json";
-  options.set.emplace_back("check", "[" + check + "]");
+  options.set.emplace_back("check", R"(["!defaults", )" + check + "]");
   return scenario::load_scenarios(path, *swarm::text_of(path), catalog(), swarm::text_of, options).at(0);
 }
 
