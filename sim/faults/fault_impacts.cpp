@@ -218,7 +218,7 @@ std::string_view why_no_effect(const World& world, const Plan& plan, const Actio
     case ImpactSign::node_talks:
       break;
   }
-  return "its node takes no part, because no message was sent to it or by it";
+  return "its node takes no part, because it is no member or exchanged no message";
 }
 
 }  // namespace orrery::sim

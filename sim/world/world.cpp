@@ -1,6 +1,7 @@
 // The event loop. Start at step_until(), take() and handle(), which show a whole step.
 #include "sim/world/world.hpp"
 
+#include <algorithm>
 #include <variant>
 
 #include "sim/world/crash_context.hpp"
@@ -14,6 +15,15 @@ void report_observations(Observer& observer, const World& world, const orrery::S
   if (step.face_changed) observer.on_face(world, step.node);
   for (const Effect& effect : step.effects)
     if (const auto* observed = std::get_if<Observe>(&effect)) observer.on_fact(world, step.node, observed->fact);
+}
+
+/// Where the members can change, clients also try servers that are no members. If the members have to agree on a term,
+/// each of them talks to other servers, or at least writes to its disk.
+bool shows_participation(const WorldSetup& setup, const Node& node, NodeId peer) {
+  const NodeSetup& other = setup.nodes[peer.value];
+  if (!setup.nodes[node.id.value].server || other.server || !other.group.empty() || node.counts.syncs > 0) return true;
+  return setup.system->rank_field.empty() ||
+         std::ranges::count(setup.system->operations, OperationRole::change, &OperationSpec::role) == 0;
 }
 
 }  // namespace
@@ -426,8 +436,11 @@ bool World::parted(NodeId a, NodeId b) const {
 
 void World::on_send(const Packet& packet) {
   ++counters_.sent;
-  counters_.note_talk(packet.link.from);
-  counters_.note_talk(packet.link.to);
+  const auto note_talk = [this](NodeId own, NodeId peer) {
+    if (!counters_.talks(own) && shows_participation(*setup_, node(own), peer)) counters_.note_talk(own);
+  };
+  note_talk(packet.link.from, packet.link.to);
+  note_talk(packet.link.to, packet.link.from);
   if (observer() != nullptr) observer()->on_send(*this, packet.id, packet.link, packet.message, packet.id);
   if (reports_messages_) scratch_->sent.push_back({packet.link, packet.message});
 }

@@ -125,6 +125,17 @@ class Effects(Commands):
                 self.assertIn(why, doubts["fault:idle"]["reason"])
                 self.assertIn("evidence.faults", doubts)
 
+    def test_a_non_member_that_turns_a_client_away_takes_no_part(self):
+        faults = [{"id": "idle", "at": "3s", "crash": "n4", "for": "1s"}]
+        self.write({**RAFT, "seed": 5, "duration": "15s", "workload": [{"kind": "kv", "clients": 2, "rate": "10/s"}],
+                    "faults": faults})
+        self.call("run", "s.json", "--trace", "t.jsonl", status=4)
+        self.assertIn('"believed_leader":"n4"', (self.directory / "t.jsonl").read_text())
+
+    def test_a_client_and_an_only_member_take_part(self):
+        self.doubts(0, "run", faults=[{"at": "1s", "crash": "c1"}])
+        self.doubts(0, "run", faults=[CRASH], system={**RAFT["system"], "members": ["n1"]})
+
     def test_an_instant_restart_and_overlapping_losses_are_effects(self):
         self.doubts(0, "run", faults=[{**CRASH, "for": "0s"}])
         losses = [{"cut": "servers<->n1"}, {"isolate": "n1"}, {"drop": "servers<->n1"}, {"drop": "all<->n1"}]
