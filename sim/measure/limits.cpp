@@ -41,23 +41,29 @@ std::optional<Interval> confidence_interval(const Pool& pool, Summary summary, s
   return interval ? std::optional(Interval{interval->lo * factor, interval->hi * factor}) : std::nullopt;
 }
 
+/// A fraction is a percentage if the limit is written as one.
+std::string figure_text(const Expectation::Statistic& limit, std::int64_t figure, Unit unit) {
+  if (unit == Unit::share && limit.test.contains('%')) return text_of_figure(figure * 100, unit) + "%";
+  return text_of_figure(figure, unit);
+}
+
 /// Adds the confidence interval to the figure. Returns whether it contains the published value.
 bool add_confidence(const Expectation::Statistic& limit, const Pool& pool, Summary summary, std::string& actual) {
   const std::optional<std::uint32_t> level = limit.published ? limit.published->ci : std::nullopt;
   const Unit unit = unit_of(summary, pool.unit);
   const std::optional<Interval> interval = confidence_interval(pool, summary, level.value_or(usual_level));
   if (interval)
-    actual += fmt::format(", between {} and {} ({} samples)", text_of_figure(interval->lo, unit),
-                          text_of_figure(interval->hi, unit), pool.samples.size());
+    actual += fmt::format(", between {} and {} ({} samples)", figure_text(limit, interval->lo, unit),
+                          figure_text(limit, interval->hi, unit), pool.samples.size());
   else if (pool.samples.size() > 1 || level)
     actual += fmt::format(" of {} samples{}", pool.samples.size(), level ? ", too few for a confidence interval" : "");
   const std::optional<NumberTest> theirs = read_number_test(limit.test, scale_of(unit));
   return interval && theirs && interval->lo <= theirs->first && theirs->first <= interval->hi;
 }
 
-std::string bounds_text(Interval figure, Unit unit, bool is_lower_bound) {
-  const std::string low = text_of_figure(figure.lo, unit);
-  if (unit == Unit::share && figure.hi > figure.lo) return low + ".." + text_of_figure(figure.hi, unit);
+std::string bounds_text(const Expectation::Statistic& limit, Interval figure, Unit unit, bool is_lower_bound) {
+  const std::string low = figure_text(limit, figure.lo, unit);
+  if (unit == Unit::share && figure.hi > figure.lo) return low + ".." + figure_text(limit, figure.hi, unit);
   return is_lower_bound || figure.hi > figure.lo ? ">" + low : low;
 }
 
@@ -74,7 +80,7 @@ LimitCheck check_limit(const Expectation::Statistic& limit, const Pool& pool) {
 
   Interval figure{*low, pool.may_grow() ? pool.upper_bound(asked.value_or(Summary::max)) : *low};
   const bool ends_open = summary == Summary::max && unit != Unit::share && pool.unfinished.max() == pool.samples.max();
-  LimitCheck check{LimitState::missed, bounds_text(figure, unit, ends_open)};
+  LimitCheck check{LimitState::missed, bounds_text(limit, figure, unit, ends_open)};
   if (!test) {
     if (limit.published) check.actual += unit == Unit::time ? ", which is a duration" : ", which is not a duration";
     return check;

@@ -348,7 +348,7 @@ class CorrectedFigures(ScenarioTest):
         healthy, = self.results("run", {**RAFT, "duration": "5s", "faults": []})
         self.assertLess(healthy["stats"]["service.outage.max_ns"], SECOND / 10)
         self.assertGreater(healthy["stats"]["kv.unavailable.max_ns"], SECOND * 0.9)
-        stuck, = self.results("run", {**RAFT, "duration": "5s", "faults": [], "network": {"loss": 1}}, statuses=(0, 1))
+        stuck, = self.results("run", {**RAFT, "duration": "5s", "faults": [], "network": {"loss": 1}}, statuses=(4,))
         self.assertGreater(stuck["stats"]["service.outage.max_ns"], 4 * SECOND)
 
     def test_a_mean_is_not_rounded_and_a_workload_is_measured_by_default(self):
@@ -440,7 +440,8 @@ class UnfinishedRequests(ScenarioTest):
             self.assertEqual(next(csv.DictReader(file))["service.latency.never_began"], str(never_began))
 
     def test_hanging_requests_leave_a_fraction_open_until_their_timeout(self):
-        self.assertIn("failed operations >0%", self.run_input("hanging.json", 4))
+        self.assertRegex(self.run_input("hanging.json", 4),
+                         r"(?s)expected < 1%, got 0%\.\.89\.\d+%.*failed operations >0%")
         self.assertEqual(self.states, ["unchecked"])
         self.orrery("run", None, "s.json", "--set", "workload.kv.timeout=2s", statuses=(1,))
 
