@@ -1,6 +1,7 @@
 // One function for each object, and beside it the one that reads it.
 #include "tools/engine/fuzz/report_json.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -10,6 +11,7 @@
 #include "sim/scenario/json_trouble.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/text.hpp"
+#include "tools/engine/fuzz/baseline.hpp"
 #include "tools/engine/fuzz/migration/reports.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
 #include "tools/engine/verdict/record_json.hpp"
@@ -319,6 +321,12 @@ Report parse_report(const std::string& file, std::string_view text, bool& lacks_
   return {};
 }
 
+/// Such a shard has run none of its seeds with faults, so its report cannot be added to the others.
+bool failed_without_faults(const Report& shard) {
+  return shard.seeds_run() == 1 && std::ranges::count(shard.overrides, tools::without_faults_setting) > 0 &&
+         std::ranges::any_of(shard.groups, [](const auto& each) { return !each.second.known; });
+}
+
 }  // namespace
 
 Json json_of(const Report& report) {
@@ -373,7 +381,13 @@ Report read_merged_reports(const std::vector<std::pair<std::string, std::string>
   std::vector<std::pair<std::string, Report>> shards;
   shards.reserve(texts.size());
   for (const auto& [file, text] : texts) shards.emplace_back(file, parse_report(file, text, lacks_obligations));
-  Report whole = merged(shards);
+  // As in a campaign without shards, that run replaces the campaign.
+  const Report* baseline = nullptr;
+  for (const auto& [file, each] : shards)
+    if (failed_without_faults(each) && (baseline == nullptr || each.shard.index < baseline->shard.index))
+      baseline = &each;
+  Report whole = baseline != nullptr ? *baseline : merged(shards);
+  whole.shard = {};
   if (lacks_obligations) derive_obligations(whole);
   return whole;
 }

@@ -109,6 +109,7 @@ void join(ScenarioTally& into, const ScenarioTally& other) {
   add_explored(into.explored, other.explored);
   into.join(other);
   into.measurements.join(other.measurements);
+  into.reached_by.insert(other.reached_by.begin(), other.reached_by.end());
   into.shown.seeds += other.shown.seeds;
   take_telling(into.shown.telling, other.shown.telling);
   into.events += other.events;

@@ -19,15 +19,16 @@ from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 PAUSE = {"id": "pause", "at": "20ms", "pause": "n1", "for": "10ms"}
-ECHO = {"name": "echo", "duration": "100ms", "system": {"kind": "echo", "nodes": 1}, "faults": [PAUSE],
-        "workload": [{"id": "w", "kind": "words", "clients": 1, "think": "10ms"}]}
 BUG, NO_BUG = "fault rare started", "n1.heard > 100000"
+ECHO = {"name": "echo", "duration": "100ms", "system": {"kind": "echo", "nodes": 1}, "faults": [PAUSE],
+        "workload": [{"id": "w", "kind": "words", "clients": 1, "think": "10ms"}],
+        "check": [{"id": "bounded", "never": NO_BUG}]}
 
 
 def buggy(name):
     """Violates a property of this name in half of the seeds."""
-    return {"faults": [PAUSE, {**PAUSE, "id": "rare", "at": "50ms", "chance": 0.5}],
-            "check": [{"id": name, "never": BUG}]}
+    return {"faults": [PAUSE, {**PAUSE, "id": "rare", "at": "5ms", "chance": 0.5}],
+            "budget": "none", "check": [{"id": name, "never": BUG}]}
 
 
 class Directory(unittest.TestCase):
@@ -97,6 +98,15 @@ class Directory(unittest.TestCase):
         self.assertEqual(self.results(0, "merge 2/report.json 1/report.json"), whole)
         self.assertEqual(self.results(0, "fuzz --resume whole"), whole)
 
+    def test_a_shard_that_fails_without_faults_is_the_result_of_the_merge(self):
+        self.write("slow", network={"latency": {"pick": ["1ms", "20ms"]}},
+                   check=[{"id": "few", "never": "n1.heard > 3"}])
+        fuzz = "fuzz s/slow.json --seeds 3..4 --no-shrink"
+        self.orrery(0, f"{fuzz} --shard 1/2 --out 1")
+        self.orrery(1, f"{fuzz} --shard 2/2 --out 2")
+        self.assertRegex(self.orrery(1, "merge 1/report.json 2/report.json").splitlines()[0],
+                         "^failed: few is violated.*fails without faults$")
+
     def test_a_saved_failure_runs_once_and_means_what_it_says(self):
         self.save_failure("bug", "s/saved.json")
         (self.root / "s/bug.json").unlink()
@@ -107,13 +117,15 @@ class Directory(unittest.TestCase):
 
     def test_a_scenario_that_cannot_run_is_a_doubt(self):
         self.write("good")
-        self.write("missing", system={"kind": "programs", "nodes": {"n1": "no-such-program"}})
+        system = {"kind": "programs", "nodes": {"n1": "no-such-program"}, "needs": {"no-such-program": "none"}}
+        self.write("missing", system=system, workload=[], check=[])
         self.assertRegex(self.orrery(4, "fuzz s --seeds 2 --out out"), r"^undecided: .*no-such-program.*s/missing.json")
         self.orrery(4, "merge out/report.json")
 
     @slow
     def test_a_seed_that_never_ends_does_not_starve_the_other_files(self):
         shutil.copy(TESTS / "data/obligations/spin.json", self.root / "s/a.json")
+        shutil.copy(TESTS / "data/obligations/spin.py", self.root)
         self.write("b")
         results = self.results(4, "fuzz s --time 2s --jobs 2")
         self.assertEqual([each["verdict"] for each in results.values()], ["undecided", "passed"])
