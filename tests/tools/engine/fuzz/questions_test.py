@@ -22,6 +22,7 @@ BROKEN_LESSON = {
     "system": {"kind": "echo", "nodes": 1},
     "workload": [{"id": "w", "kind": "words", "clients": 1, "think": "10ms"}],
     "faults": [{"id": "pause", "at": "20ms", "pause": "n1", "for": "10ms"}],
+    "check": [{"id": "bounded", "never": "n1.heard > 100000"}],
     "ask": [{"at": "50ms", "question": "How many messages has n1?", "options": [500, 600], "answer": "n1.heard"}],
 }
 
@@ -72,10 +73,13 @@ class QuestionsTest(unittest.TestCase):
         report = json.loads(self.expect(1, "fuzz", lesson, "--seeds", "1..2", "--jobs", "1", "--json"))
         self.assertEqual([group["failure"]["trail"] for group in report["groups"]], [["state n1.heard"]])
 
-    def test_raft_swarm_passes_when_no_leader_exists_at_the_time_of_its_question(self):
-        swarm = ["scenarios/raft/chaos.json", "--set", "duration=60s"]
-        self.expect(0, "fuzz", *swarm, "--seeds", "165..165", "--jobs", "1")
-        result = json.loads(self.expect(0, "run", *swarm, "--seed", "165", "--json"))["results"][0]
+    def test_raft_passes_when_no_leader_exists_at_the_time_of_its_question(self):
+        lesson = self.lesson(duration="8s", system={"kind": "raft"}, check=[],
+                             workload=[{"kind": "kv", "rate": "20/s"}],
+                             ask=[{"at": "50ms", "question": "Who leads?", "options": ["n1", "n2", "n3"],
+                                   "answer": "leader"}])
+        self.expect(0, "fuzz", lesson, "--seeds", "3..4", "--jobs", "1")
+        result = json.loads(self.expect(0, "run", lesson, "--seed", "4", "--json"))["results"][0]
         self.assertEqual(result["questions"][0]["right"], [])
 
 

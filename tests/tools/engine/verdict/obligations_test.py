@@ -119,7 +119,7 @@ class BuiltInSystems(Commands):
                                "workload": [{"kind": "membership", "clients": "admin", "rate": "4/s"}]})
 
         self.assertEqual(self.open_ids(0, "run", scenario("mod", "ring")), set())
-        self.assertIn("property:hashing.monotone", self.open_ids(0, "run", scenario("mod", "mod")))
+        self.assertIn("property:hashing.monotone", self.open_ids(4, "run", scenario("mod", "mod")))
 
     def test_a_lost_majority_is_one_doubt(self):
         for zones in ({"east": ["n1", "n2", "n3"]}, {"east": ["n3", "n4", "n5"]}, {"east": ["n1", "n2", "n5"]}):
@@ -173,7 +173,7 @@ class BuiltInSystems(Commands):
         self.assertEqual(self.open_ids(4, "run", "pause-dead.json", "--set=strict=false"), {"fault:gc"})
 
     def test_a_fault_without_effect_is_no_evidence(self):
-        scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms", "rate": "200/s", "keys": 1}],
+        scenario = {**RAFT, "workload": [{**RAFT["workload"][0], "until": "500ms", "rate": "40/s", "keys": 1}],
                     "faults": [*RAFT["faults"], {"id": "idle", "drop": "InstallSnapshot"}],
                     "check": ["!defaults", "linearizable"]}
         self.assertEqual(self.open_ids(4, "run", self.write(scenario)),
@@ -241,10 +241,10 @@ class Situations(Commands):
         self.result(0, "fuzz", self.lock({"clients": 2}), "--seeds=2")
         self.result(0, "fuzz", self.lock({}, check=["lock", "!unchecked.property"]), "--seeds=2")
 
-    def test_a_run_needs_the_situation_only_if_it_names_the_property(self):
-        self.result(0, "run", self.lock({}))
-        self.assertEqual(self.open_ids(4, "run", self.lock({}, check=["lock.belief_exclusion"])),
-                         {"property:lock.belief_exclusion"})
+    def test_a_run_needs_the_situation_if_it_names_the_property_or_has_faults(self):
+        self.result(0, "run", self.lock({}, faults=[]))
+        for more in ({"faults": [], "check": ["lock.belief_exclusion"]}, {}):
+            self.assertEqual(self.open_ids(4, "run", self.lock({}, **more)), {"property:lock.belief_exclusion"})
 
     def test_a_history_in_which_no_read_follows_a_write(self):
         for change in ({"mix": {"put": 1}}, {"mix": {"get": 1}}, {"mix": {"put": 1, "get": 1}, "keys": 1000000}):
@@ -270,7 +270,7 @@ class Situations(Commands):
                 name = self.write({**RAFT, "check": ["raft", {"id": "own", "never": condition}]})
                 self.assertIn("never selected a node", self.reasons("run", name)["property:own"])
         own = {"id": "own", "always": "count(holder(L7)) <= 1"}
-        self.assertEqual(self.open_ids(4, "run", self.lock({}, check=[own])), {"property:own"})
+        self.assertEqual(self.open_ids(4, "run", self.lock({"clients": 2}, check=[own])), {"property:own"})
 
     def test_a_property_may_say_that_no_node_matches(self):
         conditions = ("c1 is leader", "count(clients & leader) > 0", "count(servers[term>500]) > 1", "leader.term > 99")
