@@ -44,7 +44,7 @@ class LivenessObligations {
     const bool promises_liveness = plan_.budget.kind != Budget::Kind::none || plan_.system->runs_programs;
     if (plan_.calm > Duration(0) || plan_.steps_only || !promises_liveness || faults_.state().healed) return;
     const auto unmet = std::ranges::find_if(result_.claims, is_unmet_liveness);
-    if (unmet == result_.claims.end()) return;
+    if (unmet == result_.claims.end() || (plan_.is_saved_failure && !plan_.is_fuzzed())) return;
     for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
       if (plan_.faults[i].is_step || faults_.actions()[i].exhausted) continue;
       list_
