@@ -118,7 +118,7 @@ class Effects(Commands):
             ({"clock_jump": "n4", "by": "1s"}, "takes no part"),
             ({"disk_stall": "n4", "for": "1s"}, "synced nothing"),
             ({"disk_full": "n4", "for": "1s"}, "wrote nothing"),
-            ({"disk_rot": "n1"}, "never restarted"),
+            ({"disk_rot": "n1", "at": "7999ms"}, "never restarted"),
         ]:
             with self.subTest(fault):
                 doubts = self.doubts(4, "run", faults=[{"id": "idle", "at": "1s", **fault}])

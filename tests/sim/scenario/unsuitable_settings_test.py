@@ -53,7 +53,7 @@ class OutsideTheRange(Commands):
         reasons = [each["reason"] for each in self.results("redlock-regions.json", status=4)[0]["doubts"]]
         self.assertEqual(sum(self.SHORT_TIMEOUT in each for each in reasons), 1)
         for flags in ([], ["--json"]):
-            ran = self.call("fuzz", "redlock-regions.json", "--seeds=5", *flags, status=4)
+            ran = self.call("fuzz", "redlock-regions.json", "--seeds=5", *flags, status=1)
             self.assertIn(self.SHORT_TIMEOUT, ran.stdout)
 
     def test_the_suggested_value_works(self):

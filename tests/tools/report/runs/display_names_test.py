@@ -54,7 +54,7 @@ class NamesTest(ScenarioTest):
     def test_names_in_selectors_links_and_conditions(self):
         self.use("chinese-names", groups={"南方": ["上海", "深圳"]},
                  faults=[{"pin": "北京.election_timeout#1", "to": "150ms"},
-                         {"when": "北京.term >= 1 and 北京 is leader", "cut": "北京<->南方 & !深圳", "for": "5ms"}],
+                         {"when": "北京.term >= 1 and 北京 is leader", "cut": "北京<->南方 & !深圳", "for": "100ms"}],
                  steps=[{"at": "300ms", "op": "put x 1", "client": "Zoë"}])
         self.assertRegex(self.orrery("run", "test.json"), "the link between 北京 and 上海 is cut")
         self.assertIn("Zoë", self.draw("--as", "shiviz"))
