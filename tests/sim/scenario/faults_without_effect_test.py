@@ -118,12 +118,23 @@ class Effects(Commands):
             ({"clock_jump": "n4", "by": "1s"}, "takes no part"),
             ({"disk_stall": "n4", "for": "1s"}, "synced nothing"),
             ({"disk_full": "n4", "for": "1s"}, "wrote nothing"),
-            ({"disk_rot": "n1"}, "never restarted"),
+            ({"disk_rot": "n1", "at": "7999ms"}, "never restarted"),
         ]:
             with self.subTest(fault):
                 doubts = self.doubts(4, "run", faults=[{"id": "idle", "at": "1s", **fault}])
                 self.assertIn(why, doubts["fault:idle"]["reason"])
                 self.assertIn("evidence.faults", doubts)
+
+    def test_a_non_member_that_turns_a_client_away_takes_no_part(self):
+        faults = [{"id": "idle", "at": "3s", "crash": "n4", "for": "1s"}]
+        self.write({**RAFT, "seed": 5, "duration": "15s", "workload": [{"kind": "kv", "clients": 2, "rate": "10/s"}],
+                    "faults": faults})
+        self.call("run", "s.json", "--trace", "t.jsonl", status=4)
+        self.assertIn('"believed_leader":"n4"', (self.directory / "t.jsonl").read_text())
+
+    def test_a_client_and_an_only_member_take_part(self):
+        self.doubts(0, "run", faults=[{"at": "1s", "crash": "c1"}])
+        self.doubts(0, "run", faults=[CRASH], system={**RAFT["system"], "members": ["n1"]})
 
     def test_an_instant_restart_and_overlapping_losses_are_effects(self):
         self.doubts(0, "run", faults=[{**CRASH, "for": "0s"}])
