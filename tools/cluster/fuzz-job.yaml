@@ -18,11 +18,11 @@ spec:
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget
-      # Exit status 1 means a failure was found, and 2 a bad argument. A retry would change neither.
+      # Exit status 1 means that a failure was found, 2 a bad argument, and 4 an undecided result. A retry would change none.
       - action: FailIndex
         onExitCodes:
           operator: In
-          values: [1, 2]
+          values: [1, 2, 4]
   backoffLimitPerIndex: 1
   template:
     spec:

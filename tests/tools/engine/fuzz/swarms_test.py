@@ -58,6 +58,12 @@ class SwarmsTest(unittest.TestCase):
         self.assertEqual(self.swarms(1, "--seeds", "1..2")[-1], "2 passed, 1 failed, 0 skipped")
         self.assertTrue((self.checkout / "build-swarms/echo-chaos" / self.report()["groups"][0]["file"]).is_file())
 
+    def test_an_undecided_swarm_fails_and_its_doubt_is_printed(self):
+        small_checkout.write_swarm(self.checkout, "echo/chaos.json", faults=[])
+        lines = self.swarms(1, "--only", "echo", "--seeds", "1..2")
+        self.assertIn("2 runs, undecided", lines[1])
+        self.assertIn("evidence.faults", lines[2])
+
     def test_an_invalid_swarm_fails(self):
         small_checkout.write_swarm(self.checkout, "guests/canonical-raft.json", duration="soon")
         self.assertEqual(self.swarms(1, "--seeds", "1..2")[-1], "2 passed, 1 failed, 0 skipped")

@@ -130,12 +130,12 @@ test("what needs the native program says so", () => {
   }
 });
 
-test("a directory skips the scenarios that need the native program", () => {
+test("a directory skips the scenarios that need the native program, and is undecided", () => {
   mkdirSync(at("mixed"));
   writeFileSync(at("mixed/raft.json"), scenario);
   cpSync("tests/outside/unsynced-counter.json", at("mixed/binaries.json"));
   const { status, stderr } = run(packaged, ["run", "mixed"]);
-  assert.equal(status, 0, stderr);
+  assert.equal(status, 4, stderr);
   assert.match(stderr, /binaries.json: skipped: the system programs needs the native program/);
 });
 
