@@ -67,6 +67,16 @@ class SavedFailures(Commands):
         stages = json.loads(ran.stdout)["results"][0]["stages"]
         self.assertEqual([each["passed"] for each in stages], [1, 120, 1])
 
+    def test_recheck_does_not_ask_for_what_chance_leaves_out_of_its_few_seeds(self):
+        load, crash = {"kind": "kv", "rate": "20/s"}, {"at": "400ms", "crash": "n1", "for": "50ms"}
+        rare = {"id": "rare", "chance": 0.0001}
+        scenario = {**self.RAFT, "duration": "3s", "mutants": ["raft.vote_not_durable"],
+                    "workload": [load, {**load, **rare}], "faults": [crash, {**crash, **rare}]}
+        self.write(scenario)
+        self.call("fuzz", "s.json", "--seeds", "42..42", "--no-baseline", "--no-shrink", "--out", "out", status=1)
+        saved, = (self.directory / "out").glob("raft.*.json")
+        self.call("recheck", str(saved), "--set", "mutants=[]", "--seeds", "3")
+
     def test_a_skipped_scenario_is_undecided(self):
         self.write(self.RAFT)
         self.write({**self.RAFT, "system": {"kind": "programs", "needs": {"no-such-tool": "tools"}}}, "t.json")

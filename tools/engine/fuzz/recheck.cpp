@@ -219,7 +219,10 @@ class Rechecker {
     // Only this failure is at stake. What is rare need not show in these few seeds, and nothing else fails them.
     for (auto& [id, each] : result_.tally.obligations) {
       const auto claim = result_.tally.claims.find(std::string(sim::subject_of(id)));
-      const bool is_in_some_seeds = sim::topic_of(id) == sim::topics::fault && each.runs_unmet < result_.tally.runs;
+      const std::string_view topic = sim::topic_of(id);
+      // Of these two, only one with a "chance" has no seed that shows its doubt.
+      const bool has_chance = !each.seed && (topic == sim::topics::fault || topic == sim::topics::workload);
+      const bool is_in_some_seeds = has_chance || (topic == sim::topics::fault && each.runs_unmet < result_.tally.runs);
       const bool is_rare =
           is_in_some_seeds || (claim != result_.tally.claims.end() && claim->second.kind == ClaimKind::sometimes);
       each.level = is_rare ? ObligationLevel::waived : std::min(each.level, ObligationLevel::wanted);
