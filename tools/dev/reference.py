@@ -118,7 +118,7 @@ The C library tries these in every program, so they fail with `ENOSYS` without a
 {names(("modeled",), lambda handler, _filtered: handler == "sys_absent")}
 ## Unsupported
 
-These fail with `ENOSYS` and violate `programs.calls_known`.
+These fail with `ENOSYS` and raise `suspicion.unsupported_call`.
 
 {names(("unsupported",))}"""
 

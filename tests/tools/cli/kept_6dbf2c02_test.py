@@ -62,7 +62,9 @@ class Kept6dbf2c02(Kept0640210):
 
     def test_recheck_confirms_the_fix_with_the_scenario_in_the_manifest(self) -> None:
         (self.directory / "scenario.json").unlink()
-        command = ("recheck", RAFT_FAILURE, "--set", "mutants=[]", "--seeds", "2", "--jobs", "1")
+        # The kept report has waived obligations, because "check" left out the default properties.
+        command = ("recheck", RAFT_FAILURE, "--set", "mutants=[]", "--set", 'check+=["!defaults"]', "--seeds", "2",
+                   "--jobs", "1")
         (result,) = self.report_like("recheck-fixed.json", *command)["results"]
         self.assertEqual((result["verdict"], result["stages"][-1]["stage"]), ("gone", "original"))
 
