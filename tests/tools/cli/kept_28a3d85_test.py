@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from kept_files_test import DEADLINE_SECONDS, ORRERY, Campaign, KeptFiles, free_ports, request  # noqa: E402
+from kept_files_test import ENDS_BEFORE_RECOVERY, DEADLINE_SECONDS, ORRERY, Campaign, KeptFiles, free_ports, request  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 INCREMENT_SCRIPT = "65b45e1e1b8b36c8c3e885080b88ae484e64fde6"  # the SHA-1 of the script that was loaded
@@ -33,7 +33,7 @@ class Kept28a3d85(KeptFiles):
 
 class Simulation(Kept28a3d85, Campaign):
     def test_the_scenario_passes(self) -> None:
-        result = self.run_scenario("scenario.json#right")
+        result = self.run_scenario("scenario.json#right", *ENDS_BEFORE_RECOVERY)
         self.assertEqual((result["system"], result["outcome"], result["faults"][0]["fired"]), ("keyspace", "pass", 1))
 
     def test_the_trace_is_drawn_to_its_end(self) -> None:

@@ -28,6 +28,8 @@ ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
 DEADLINE_SECONDS = 300
 NODES = ("n1", "n2", "n3")
 SERVE_OPTIONS = ("--set", "snapshot_every=10", "--set", "keep_entries=2")  # as when the files were written
+# For a kept scenario that makes too few requests after its last fault to show that clients recover.
+ENDS_BEFORE_RECOVERY = ("--set", 'check+=["!unchecked.liveness"]')
 
 
 class KeptFiles(unittest.TestCase):
@@ -78,7 +80,7 @@ class Campaign:
 
 class Simulation(KeptFiles, Campaign):
     def test_the_scenario_passes(self) -> None:
-        result = self.run_scenario("scenario.json#right")
+        result = self.run_scenario("scenario.json#right", *ENDS_BEFORE_RECOVERY)
         self.assertEqual((result["system"], result["outcome"]), ("keyspace", "pass"))
         self.assertEqual(result["stats"]["kv.ops.ok"], 30)
         self.assertEqual(result["faults"][0]["fired"], 1)
