@@ -20,7 +20,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from kept_files_test import ORRERY, Campaign, KeptFiles  # noqa: E402
+from kept_files_test import ENDS_BEFORE_RECOVERY, ORRERY, Campaign, KeptFiles  # noqa: E402
 from unittest_summary import run_and_summarise  # noqa: E402
 
 RAFT_FAILURE = "raft.serial_applied_once-792ae3.json"
@@ -82,7 +82,7 @@ class Simulation(Kept0640210, Campaign):
 
     def test_recheck_confirms_the_fix_with_the_scenario_in_the_manifest(self) -> None:
         (self.directory / "scenario.json").unlink()
-        command = ("recheck", RAFT_FAILURE, "--set", "mutants=[]", "--seeds", "2", "--jobs", "1")
+        command = ("recheck", RAFT_FAILURE, "--set", "mutants=[]", *ENDS_BEFORE_RECOVERY, "--seeds", "2", "--jobs", "1")
         (result,) = self.report_like("recheck-fixed.json", *command)["results"]
         last = result["stages"][-1]
         self.assertEqual((result["verdict"], last["stage"], last["passed"]), ("gone", "original", 2))

@@ -19,7 +19,8 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
-from kept_files_test import ENDS_BEFORE_RECOVERY, DEADLINE_SECONDS, ORRERY, Campaign, KeptFiles, free_ports, request  # noqa: E402
+from kept_files_test import (DEADLINE_SECONDS, ENDS_BEFORE_RECOVERY, ORRERY, Campaign, KeptFiles,  # noqa: E402
+                             free_ports, request)
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 INCREMENT_SCRIPT = "65b45e1e1b8b36c8c3e885080b88ae484e64fde6"  # the SHA-1 of the script that was loaded

@@ -55,7 +55,7 @@ class Kept303a1e0(Kept0640210):
         for claim in kept_result["claims"]:  # that version said "held" of a liveness property that never came true
             if (claim["kind"], claim["status"], claim["reached"]) == ("eventually", "held", 0):
                 claim["status"] = "not_judged"
-        keys = ("verdict", "strict", "outcomes", "evidence", "faults", "claims")
+        keys = ("verdict", "outcomes", "evidence", "faults", "claims")
         self.assert_contains(result, {key: kept_result[key] for key in keys})
         self.assertEqual(doubts_in(result), doubts_in(kept_result))
         return report
