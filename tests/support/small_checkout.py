@@ -18,7 +18,7 @@ def write_swarm(checkout: pathlib.Path, name: str, **changes: object) -> None:
         "luck": "quiet",  # a crash loses all unsynced writes
         "disk": {"sync": "50ms"},
         "budget": "none",
-        "faults": [{"id": "crash", "at": "40ms", "crash": "n1", "for": "10ms"}],
+        "faults": [{"id": "crash", "at": "140ms", "crash": "n1", "for": "10ms"}],
         "workload": [{"id": "w", "kind": "words", "clients": 1, "think": "10ms"}],
         **changes,
     }

@@ -75,8 +75,8 @@ class GitHubTest(unittest.TestCase):
             f"project('echo')\nrun_command('ln', '-s', '{program}', meson.current_build_dir() / 'echo', check: true)\n"
             f"test('echo', find_program('{program}'), args: {arguments})\n")
 
-    def change_scenario(self, **keys):
-        path = self.checkout / "scenarios/chaos.json"
+    def change_scenario(self, file="scenarios/chaos.json", **keys):
+        path = self.checkout / file
         path.write_text(json.dumps(json.loads(path.read_text()) | keys))
 
     def test_a_project_passes_with_empty_regressions(self):
@@ -151,9 +151,9 @@ class GitHubTest(unittest.TestCase):
         self.assertEqual(self.install_orrery(workflow).returncode, 0)
 
     @slow
-    def test_a_campaign_without_faults_fails_the_job(self):
+    def test_a_campaign_whose_fault_never_fires_fails_the_job(self):
         self.new_project(ORRERY, ["--version"])
-        self.change_scenario(faults=[])
+        self.change_scenario(faults=[{"chance": 0.0001, "at": "1s", "crash": "n1", "for": "100ms"}])
         self.assertIn("no fault fired", self.summary_of_job(4, ["junit", "tests"]))
 
     @slow
@@ -180,6 +180,8 @@ class GitHubTest(unittest.TestCase):
         (self.checkout / "app").mkdir()
         subprocess.run([ORRERY, "new", "-q", "mine", "-o", "my tests", "--programs", "n1=python3 -m http.server 8000",
                         "--probe", "works=curl -fs http://n1:8000/"], cwd=self.checkout / "app", check=True)
+        # Two seeds would leave out some of the generated faults.
+        self.change_scenario("app/my tests/scenario.json", faults=[{"at": "2s", "crash": "n1", "for": "500ms"}])
         summary = self.summary_of_job(0, ["junit"], f"app/my tests/{self.PROGRAMS_FILE}", seeds="2")
         self.assertIn("passed", summary)
         self.assertEqual(json.loads((self.uploaded / "report.json").read_text())["seeds_run"], 2)
