@@ -177,7 +177,8 @@ class Failures(ScenarioRuns):
         failure = ET.parse(self.directory / "out" / "junit.xml").find(".//failure")
         self.assertIn('{"id":"t17"}', failure.get("message"))
         self.assertIn("db | saved", failure.text)
-        self.call("fuzz", "s.json", "--seeds", "1..2", "--known", "out", "--no-baseline", status=0)
+        self.assertIn("every seed ended at a known failure",
+                      self.call("fuzz", "s.json", "--seeds", "1..2", "--known", "out", "--no-baseline", status=4))
 
     def test_a_kept_failure_is_a_regression_test(self) -> None:
         script = self.directory / "audit.sh"

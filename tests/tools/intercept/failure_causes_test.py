@@ -38,11 +38,15 @@ class FailureCauses(ScenarioRuns):
         (self.directory / "out").rename(self.directory / "known")
         return self.directory / "known" / group["file"]
 
+    def assert_all_known(self, seeds: str) -> None:
+        text, _ = self.fuzz(seeds, "--no-shrink", "--known", "known", status=4)
+        self.assertIn("every seed ended at a known failure", text)
+
     def test_a_known_bug_hides_only_failures_that_need_its_kind_of_fault(self) -> None:
         saved = json.loads(self.keep_failure(CLOCK, HARMLESS_PAUSE).read_text())
         self.assertEqual(saved["origin"]["signature"], "reason: overlap; fault: clock")
         self.write_lock(CLOCK)
-        self.fuzz("2", "--no-shrink", "--known", "known", status=0)
+        self.assert_all_known("2")
         self.write_lock(CUT, HARMLESS_CLOCK)
         [group] = self.fuzz("1", "--no-shrink", "--known", "known", status=1)[1]["groups"]
         self.assertEqual(group["failure"]["trail"][-2:], ["reason: overlap", "fault: network"])
@@ -54,7 +58,7 @@ class FailureCauses(ScenarioRuns):
         saved["origin"].update(group="lock.belief_exclusion-33a159", trail=["timer"])
         path.unlink()
         path.with_name("old.json").write_text(json.dumps(saved))
-        self.fuzz("1", "--no-shrink", "--known", "known", status=0)
+        self.assert_all_known("1")
         self.write_lock(CUT, HARMLESS_CLOCK)
         self.fuzz("1", "--no-shrink", "--known", "known", status=1)
 

@@ -16,6 +16,8 @@ IDLE = {"n1": "sleep 1000"}
 
 
 class Jobs(ScenarioRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     def test_a_job_may_end(self) -> None:
         self.passes({"nodes": IDLE, "drivers": {"tests": "sleep 1; echo all tests passed"}})
         self.assertEqual(len(self.times("all tests passed")), 1)
@@ -54,8 +56,7 @@ class Jobs(ScenarioRuns):
         }
         self.assertIn("driver d did not end", str(self.result(system, 4)["doubts"]))
         self.passes(system, check=["programs", "!unchecked.driver"])
-        self.passes({**system, "drivers_must_end": False}, faults=[{"at": "2s", "pause": "n1"}],
-                    check=["programs", "!unchecked.fault", "!evidence.faults", "!evidence.load", "!evidence.checks"])
+        self.passes({**system, "drivers_must_end": False}, faults=[{"at": "2s", "pause": "n1"}])
         self.assertAlmostEqual(self.times("f | end")[0], 16, delta=0.1)  # the setup took a second
         self.assertLess(max(self.times("tick")), 11.1)
 
@@ -116,6 +117,7 @@ class Jobs(ScenarioRuns):
 
 
 class Readiness(ScenarioRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
     SLOW = {
         "nodes": {"db": "rm -f up; sleep 2; touch up; sleep 1000", "app": "echo begin; sleep 1000"},
         "ready": {"db": "test -e up"},
@@ -172,6 +174,7 @@ class Preparation(ScenarioRuns):
 
 
 class TestCommands(ScenarioRuns):
+    dismissed = ("evidence.checks",)
     SYSTEM = {"nodes": IDLE, "test_commands": {"n1": "v1"}}
 
     def add(self, template: str = "t", **commands: str) -> None:
@@ -209,7 +212,8 @@ class TestCommands(ScenarioRuns):
 
     def test_eventually_kills_commands_and_finally_is_then_left_out(self) -> None:
         self.add(singleton_driver_a="sleep 100", eventually_a="", finally_a="")
-        self.passes(self.SYSTEM, faults=[{"at": "3s", "crash": "n1", "for": "1s"}])
+        result = self.result(self.SYSTEM, 4, faults=[{"at": "3s", "crash": "n1", "for": "1s"}])
+        self.assertIn('finally_a" was never reached', result["doubts"][0]["reason"])
         self.assertEqual(
             [len(self.times("begin " + name)) for name in ("singleton", "eventually", "finally")], [1, 1, 0]
         )

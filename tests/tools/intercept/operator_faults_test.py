@@ -42,6 +42,8 @@ def with_client(steps: str) -> dict:
 
 
 class Exec(ImageRuns):
+    dismissed = ("evidence.checks",)
+
     def test_a_command_runs_in_its_node(self) -> None:
         fault = {"every": "4s", "times": 2, "exec": "n1", "command": "echo {node} $(cat file)"}
         result = self.passes(IDLE, faults=[fault])
@@ -66,6 +68,8 @@ class Exec(ImageRuns):
 
 
 class Restarts(ImageRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     def test_faults_of_a_stopped_program_are_skipped(self) -> None:
         others = [{"exec": "n1", "command": "true"}, {"tcp_reset": "n1"}, {"pause": "n1", "for": "100ms"},
                   {"dns_fail": "n1", "for": "100ms"}, {"disk_error": "n1", "for": "100ms"}]
@@ -154,6 +158,8 @@ class Restarts(ImageRuns):
 
 
 class Dns(ImageRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     @slow
     def test_faults_affect_the_given_names_while_they_last(self) -> None:
         system = with_client("look_up('n2'); look_up('n1'); time.sleep(20); look_up('n1')")

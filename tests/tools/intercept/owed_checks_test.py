@@ -13,6 +13,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
 from image_runs import ImageRuns, test_images  # noqa: E402
+from small_service import ASSERT  # noqa: E402
 from unittest_summary import run_and_summarise, slow  # noqa: E402
 
 SILENT = "exec python3 -S -c 'import socket, time; s = socket.create_server((\"\", 8000)); time.sleep(99)'"
@@ -129,7 +130,7 @@ class OwedChecks(ImageRuns):
 
     def test_a_campaign_that_checked_nothing_is_undecided(self) -> None:
         self.write({"nodes": {"n1": "sleep 99"}}, check=["!defaults", "programs.one_leader"])
-        self.assertIn("checked none of its properties", self.call("run", "s.json", status=4))
+        self.assertIn('one_leader is in "check", but was never', self.call("run", "s.json", status=4))
         text, report = self.fuzz("1..2", status=4)
         self.assertNotIn("confidence", text)
         self.assertIn("evidence.checks", [each["name"] for each in report["results"][0]["doubts"]])
@@ -142,13 +143,14 @@ class OwedChecks(ImageRuns):
     @slow
     def test_an_answer_counts_if_the_fin_overtakes_it(self) -> None:
         answers = "[(c.recv(1), c.send(b\"!\"), c.close()) for c, _ in iter(s.accept, 0)]"
-        system = {"nodes": {"n1": SILENT.replace("time.sleep(99)", answers)}, "drivers": {"d": ";".join([ASKS] * 3)}}
+        driver = " && ".join([ASKS, ASKS, ASKS, ASSERT])
+        system = {"nodes": {"n1": SILENT.replace("time.sleep(99)", answers)}, "drivers": {"d": driver}}
         self.write(system, network={"latency": "1ms..50ms"}, check=["programs", "!evidence.faults"])
         self.fuzz("1..30", "--no-shrink", status=0)
 
     def test_the_summary_shows_scripted_operations_that_failed(self) -> None:
         self.write({"kind": "lease-lock"}, check=["lock"], workload=[{"clients": "c1", "ops": [{"op": "write R v"}]}])
-        self.assertIn("`write R v` by c1: fail not_held", self.call("run", "s.json", status=0))
+        self.assertIn("`write R v` by c1: fail not_held", self.call("run", "s.json", status=4))
 
     def test_timing_out_on_a_stuck_lock_is_no_progress(self) -> None:
         workload = [{"clients": "c1", "ops": [{"at": "1s", "op": "acquire L0"}]},

@@ -59,6 +59,8 @@ def brief_leader(lines: str) -> dict:
 
 
 class PrintedEvents(ScenarioRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     def vote(self, **fault: object) -> None:
         self.passes(python(VOTER, facts={"voted": "voted"}), faults=[VOTED | fault], duration="3900ms")
 

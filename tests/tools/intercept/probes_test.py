@@ -159,7 +159,7 @@ class RealRunners(ScenarioRuns):
             return "\n".join(line for line in text.splitlines() if line.startswith("  signature "))
 
         good = "python3 notes.py"
-        self.assertRegex(self.call("run", *generated("--suite", f"suite={command}", good), status=0),
+        self.assertRegex(self.call("run", *generated("--suite", f"suite={command}", good), "-v", status=0),
                          f" {max(10, 2 * tests)} checks after a fault")
         dead = f"[ -e started ] && exec sleep 999; touch started; exec {good}"
         self.assertIn(test, self.call("run", *generated("--suite", f"suite={command}", dead), status=1))

@@ -14,6 +14,7 @@ import needs
 
 class ScenarioRuns(unittest.TestCase):
     promoted: tuple[str, ...] = ()  # suspicions that write() adds to "check", for tests about their violations
+    dismissed: tuple[str, ...] = ()  # doubts that write() dismisses, for tests that check a run's log themselves
 
     def setUp(self) -> None:
         self.orrery = str(pathlib.Path(sys.argv[1]).resolve())
@@ -33,6 +34,8 @@ class ScenarioRuns(unittest.TestCase):
         }
         if self.promoted:
             scenario["check"] = [*scenario["check"], *(f"suspicion.{name}" for name in self.promoted)]
+        if self.dismissed and scenario["system"]["kind"] == "programs":
+            scenario["check"] = [*scenario["check"], *(f"!{name}" for name in self.dismissed)]
         (self.directory / "s.json").write_text(json.dumps(scenario))
 
     def call(self, *arguments: str, status: int | None) -> str:

@@ -22,6 +22,8 @@ def terminate(at: str, lasting: str) -> dict:
 
 
 class Services(ScenarioRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     def assert_times(self, text: str, expected: list[float]) -> None:
         self.assertEqual([round(time, 1) for time in self.times(f"| {text}")], expected)
 

@@ -60,6 +60,8 @@ def python(script: str, nodes: str = "n1") -> dict:
 
 
 class SyscallFaults(ScenarioRuns):
+    dismissed = ("evidence.checks", "unchecked.network")
+
     def test_a_crash_comes_right_after_the_call(self) -> None:
         for kind, files in [("write", "a:1"), ("fsync", "a:2"), ("unlink, rename", "b:3"), ("truncate", "b:1")]:
             with self.subTest(kind):

@@ -46,6 +46,8 @@ RESET, TIMEOUT = "ConnectionResetError:0", "TimeoutError:0"
 
 
 class TcpFaults(ScenarioRuns):
+    dismissed = ("evidence.checks",)
+
     def python(self, name: str, code: str) -> str:
         (self.directory / f"{name}.py").write_text(code)
         return f"exec /usr/bin/python3 -Su {{cwd}}/{name}.py"

@@ -102,8 +102,9 @@ class Output(ScenarioRuns):
 
 
 def random_fault(draw: random.Random, node: str) -> dict:
+    """It lasts longer than the pause between two requests, so that a partition loses a message."""
     action = draw.choice([{"crash": node, "lose": "nothing"}, {"pause": node}, {"isolate": node}])
-    return {**action, "at": f"{draw.randint(1000, 1500)}ms", "for": f"{draw.randint(100, 400)}ms"}
+    return {**action, "at": f"{draw.randint(1000, 1500)}ms", "for": f"{draw.randint(550, 700)}ms"}
 
 
 def without_faults(fault: dict, node: str) -> list[dict]:
@@ -141,9 +142,10 @@ class Evidence(ScenarioRuns):
 
     @slow
     def test_built_in_systems_need_all_of_it(self) -> None:
-        for seed, (kind, load) in enumerate([("raft", "kv"), ("redlock", "locks"), ("sharded-kv", "kv")] * 2):
+        kv, locks = {"kind": "kv"}, {"kind": "locks", "clients": 2, "keys": 1}
+        for seed, (kind, load) in enumerate([("raft", kv), ("redlock", locks), ("sharded-kv", kv)] * 2):
             fault = random_fault(random.Random(seed), "n1")
-            workload = {"kind": load, "rate": "10/s"}
+            workload = {**load, "rate": "10/s"}
             whole = {"system": {"kind": kind}, "workload": [workload], "faults": [fault]}
             self.campaign(whole, 0)
             changes = [{"workload": []}, {"workload": [{**workload, "until": "400ms"}]},
