@@ -74,7 +74,7 @@ class FixedPrograms(ScenarioRuns):
         self.assertEqual(self.minimized()["faults"][0]["syscall"], "rename")
 
     def test_a_report_tells_a_kill_from_a_power_failure(self) -> None:
-        self.write({"nodes": {"n1": "exec sleep 99"}},
+        self.write({"nodes": {"n1": "exec sleep 99"}}, check=["!evidence.checks"],
                    faults=[{"at": f"{2 * i + 1}s", "crash": "n1", "lose": lose, "for": "1s"}
                            for i, lose in enumerate(("nothing", "torn", "all"))])
         self.assertRegex(self.call("run", "s.json", status=0),

@@ -212,8 +212,7 @@ class TestCommands(ScenarioRuns):
 
     def test_eventually_kills_commands_and_finally_is_then_left_out(self) -> None:
         self.add(singleton_driver_a="sleep 100", eventually_a="", finally_a="")
-        result = self.result(self.SYSTEM, 4, faults=[{"at": "3s", "crash": "n1", "for": "1s"}])
-        self.assertIn('finally_a" was never reached', result["doubts"][0]["reason"])
+        self.passes(self.SYSTEM, faults=[{"at": "3s", "crash": "n1", "for": "1s"}])
         self.assertEqual(
             [len(self.times("begin " + name)) for name in ("singleton", "eventually", "finally")], [1, 1, 0]
         )

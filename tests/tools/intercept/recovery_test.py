@@ -115,7 +115,7 @@ class Recovery(ScenarioRuns):
         self.assertIn("left test data behind", self.violation("suite-leftover.json")["evidence"])
 
     def test_a_load_that_has_ended_is_undecided(self):
-        reasons = [each["reason"] for each in self.run_file("load-ends.json", 0)["doubts"]]
+        reasons = [each["reason"] for each in self.run_file("load-ends.json", 4)["doubts"]]
         self.assertIn("no client asked after 3s", " ".join(reasons))
 
     def test_a_cluster(self):

@@ -67,7 +67,7 @@ class SavedFailures(ScenarioRuns):
         self.assertRegex(self.call("run", "saved.json", "--expect", "pass", status=0),
                          "once.py has changed\n.*does not show that the bug is gone")
         self.assertIn("every seed gives the same run",
-                      self.call("fuzz", "saved.json", "--expect", "pass", "--seeds", "2", status=0))
+                      self.call("fuzz", "saved.json", "--seeds", "2", status=4))
 
     @slow
     def test_recheck_is_red_until_the_bug_is_fixed(self):
@@ -79,7 +79,7 @@ class SavedFailures(ScenarioRuns):
         self.assertIn("the same run", self.call("run", result["fresh_file"], status=1))
         self.assertEqual(len(xml.etree.ElementTree.parse(self.directory / "r.xml").findall(".//failure")), 1)
         self.assertNotIn("can be removed", self.call("fuzz", "changed-module.json", "--seeds", "1..3", "--known",
-                                                     "out", "--set", LATE_CRASH, status=0))
+                                                     "out", "--set", LATE_CRASH, status=4))
         self.edit("once.py", '"x"', '"w"')
         self.assertIn("against 3 of 3 before", self.call("recheck", result["fresh_file"], status=0))
 
