@@ -17,6 +17,8 @@ from workload_histories import WRITE_SKEW, history_of  # noqa: E402
 
 TWO_RECORDS = "a append 7 > ok 0; a append 8 > ok 5;"
 # By workload: a history, and its anomalies or its verdict.
+# No anomaly, but a doubt, such as a kind of operation that never succeeded.
+UNDECIDED = "valid, but undecided"
 CASES = {
     "bank": [
         ('a read > ok {"0":5,"1":5}; a read > ok {"0":10}', "valid"),
@@ -31,27 +33,27 @@ CASES = {
         ("a transfer > ok; a read > fail", "unknown"),
     ],
     "counter": [
-        ("a add 2 > info; b read > ok 0; b read > ok 2", "valid"),
+        ("a add 2 > info; b read > ok 0; b read > ok 2", UNDECIDED),
         ("b read; a add 2 > ok; a add -5 > ok; b ok 2; b read > ok -3", "valid"),
-        ("a add@x 2 > ok; b read@y > ok 0", "valid"),
+        ("a add@x 2 > ok; b read@y > ok 0", UNDECIDED),
         ("a add 2 > ok; b read > ok 1", "too-low"),
         ("a add 2 > fail; b read > ok 2", "too-high"),
         ("b read > ok 2; a add 2 > ok", "too-high"),
     ],
     "list-append": [
         ('a txn [["append",0,1]] > info; a txn [["r",0,null]] > ok [["r",0,[]]];'
-         'a txn [["r",0,null]] > ok [["r",0,[1]]]', "valid"),
+         'a txn [["r",0,null]] > ok [["r",0,[1]]]', UNDECIDED),
         (WRITE_SKEW, "G2-item"),
         ('a txn! [["r",0,null]] > fail; a txn! [["r",1,null]] > ok [["r",1,[]]]', "unknown"),
         ('a txn [["append",0,1]] > fail; a txn [["r",0,null]] > ok [["r",0,[1]]]', "G1a"),
         ('a txn [["append",0,1]] > ok [["append",0,1]]; a txn [["append",0,1]] > ok [["append",0,1]]', "unknown"),
     ],
     "lock": [
-        ("a acquire > ok 1; b acquire; a release; b ok 2; a info; c acquire > ok false", "valid"),
-        ("a acquire > info; b acquire > ok", "valid"),
-        ("a acquire > ok true; b acquire > ok null; a release > ok", "valid"),
+        ("a acquire > ok 1; b acquire; a release; b ok 2; a info; c acquire > ok false", UNDECIDED),
+        ("a acquire > info; b acquire > ok", UNDECIDED),
+        ("a acquire > ok true; b acquire > ok null; a release > ok", UNDECIDED),
         ("a acquire > ok true; b acquire > ok null; b release > ok; a release > ok", "two-holders"),
-        ("a acquire > ok true; b acquire > ok null; b release > ok false; a release > ok", "valid"),
+        ("a acquire > ok true; b acquire > ok null; b release > ok false; a release > ok", UNDECIDED),
         ("a acquire > ok; b acquire > ok; a release > ok 0; b release > ok 1", "expired"),
         ('a acquire > ok "10"; a release > ok; b acquire > ok "9"', "stale-token"),
         ("a acquire > ok; b acquire > ok; a release > fail; a release > ok; b release > ok", "two-holders"),
@@ -85,7 +87,7 @@ CASES = {
     "queue": [
         ("a enqueue 1 > ok; a enqueue 2 > info; a enqueue 3 > info; b dequeue > ok 2; b drain > ok [1]", "valid"),
         ("a enqueue 1 > ok; a enqueue 1 > ok; b drain > ok [1,1]", "valid"),
-        ("a enqueue 1 > ok; b dequeue > info; b drain > ok []", "valid"),
+        ("a enqueue 1 > ok; b dequeue > info; b drain > ok []", UNDECIDED),
         ("b drain; a enqueue 1 > ok; b ok []", "valid"),
         ("a enqueue 1 > ok; a enqueue 2 > ok; b dequeue > info; b drain > ok []", "lost"),
         ("a enqueue 1 > ok; b dequeue > ok 1; b drain > ok [1]", "duplicated"),
@@ -95,7 +97,7 @@ CASES = {
         ("a enqueue 1 > ok; b drain > info; b drain > ok []", "unknown"),
     ],
     "register": [
-        ("a write 1 > info; b read > ok; b cas [1,2] > ok; b cas [2,3] > fail; b read > ok 2", "valid"),
+        ("a write 1 > info; b read > ok; b cas [1,2] > ok; b cas [2,3] > fail; b read > ok 2", UNDECIDED),
         ("a write 1 > ok; b cas [5,2] > ok false; b read@x > ok", "valid"),
         ("a write [1,0.5] > ok; b read > ok [1.0,0.5]", "valid"),
         ("a write 1 > ok; b read > ok 1.5", "not-linearizable"),
@@ -164,7 +166,7 @@ class Workloads(unittest.TestCase):
                        status=status)
 
     def test_transactions_without_a_process_share_no_session(self) -> None:
-        for session, status in (({}, 0), ({"process": 0}, 1)):
+        for session, status in (({}, 4), ({"process": 0}, 1)):
             text = records({"f": "txn", "value": [["w", 1, 1], ["w", 2, 1]], **session},
                            {"f": "txn", "value": [["r", 1, None], ["r", 2, None]], **session})
             self.check(text, "--isolation", "strong-session-serializable", status=status)
@@ -178,7 +180,7 @@ class Workloads(unittest.TestCase):
     def test_a_history_without_a_success_gets_a_remark(self) -> None:
         text = edn(("write", "1", "1"))
         self.assertNotIn("no operation succeeded", self.check(text, status=0))
-        self.assertIn("no operation succeeded", self.check(text.replace(":ok", ":fail"), status=0))
+        self.assertIn("no operation succeeded", self.check(text.replace(":ok", ":fail"), status=4))
 
     def test_weaker_is_not_ignored_silently(self) -> None:
         text = edn(("txn", "[[:append 0 1] [:r 0 nil]]", "[[:append 0 1] [:r 0 [1]]]"))
@@ -189,11 +191,11 @@ class Workloads(unittest.TestCase):
         for workload, cases in CASES.items():
             for script, expected in cases:
                 with self.subTest(workload=workload, script=script):
-                    status = {"valid": 0, "unknown": 4}.get(expected, 1)
+                    status = {"valid": 0, "unknown": 4, UNDECIDED: 4}.get(expected, 1)
                     report = json.loads(self.check("\n".join(history_of(workload, script)), "--json", status=status))
                     (result,) = report["results"][0]["workloads"]
                     found = " ".join(each["name"].partition(".")[2] for each in result["anomalies"])
-                    self.assertEqual(found or result["verdict"], expected)
+                    self.assertEqual(found or result["verdict"], "valid" if expected == UNDECIDED else expected)
 
     def test_a_final_read_must_have_what_was_seen(self) -> None:
         script = ('a txn [["append",0,1]] > info; b txn [["r",0,null]] > ok [["r",0,[1]]];'
@@ -217,7 +219,7 @@ class Workloads(unittest.TestCase):
             self.assertIn("standard input:2:1: expected", self.check("\n".join(history_of(workload, script)), status=2))
 
     def test_a_member_workload_with_another_meaning_is_ignored(self) -> None:
-        self.assertIn("linearizable", self.check("\n".join(history_of("ycsb", "a put 1 > ok")), status=0))
+        self.assertIn("linearizable", self.check("\n".join(history_of("ycsb", "a put 1 > ok")), status=4))
 
     def test_jepsen_bank(self) -> None:
         self.assertIn("valid (bank", self.check(edn(("read", "nil", "{0 7, 1 3}")), status=0))
@@ -250,10 +252,10 @@ class Workloads(unittest.TestCase):
         send = ("txn", "[[:send 1 5] [:send 1 6]]", "[[:send 1 [0 5]] [:send 1 [1 6]]]")
         poll = ("poll", "[[:poll]]", "[[:poll {1 [[0 5] [1 6]]}]]")
         subscribe = ("subscribe", "[1]", "[1]")
-        self.assertIn("G1c) are not checked", self.check(edn(send, poll), status=0))
+        self.assertIn("G1c) are not checked", self.check(edn(send, poll), status=4))
         self.assertIn("log.nonmonotonic-poll", self.check(edn(send, poll, ("assign", "[1]", "[1]"), poll), status=1))
-        self.check(edn(send, poll, ("assign", "[2]", "[2]"), poll), status=0)
-        self.assertIn("because consumers subscribe", self.check(edn(subscribe, send, poll, poll), status=0))
+        self.check(edn(send, poll, ("assign", "[2]", "[2]"), poll), status=4)
+        self.assertIn("because consumers subscribe", self.check(edn(subscribe, send, poll, poll), status=4))
         backward = [("send", f"[[:send 1 {value}]]", f"[[:send 1 [{value - 5} {value}]]]") for value in (6, 5)]
         self.assertIn("log.nonmonotonic-send", self.check(edn(subscribe, *backward, poll), status=1))
         own = ("txn", "[[:send 1 5] [:poll]]", "[[:send 1 [0 5]] [:poll {1 [[0 5]]}]]")
@@ -266,7 +268,7 @@ class Workloads(unittest.TestCase):
         sends = edn(("txn", "[[:send 1 5] [:send 1 6] [:send 1 7]]",
                      "[[:send 1 [0 5]] [:send 1 [1 6]] [:send 1 [2 7]]]")).replace(":ok", ":info")
         self.assertIn("log.lost", self.check(sends + polls("[1 6]"), status=1))
-        self.check(sends + polls("[0 5]") + polls("[1 6]", ":fail") + polls("[1 6]"), status=0)
+        self.check(sends + polls("[0 5]") + polls("[1 6]", ":fail") + polls("[1 6]"), status=4)
         self.assertIn("log.poll-skip", self.check(sends + polls("[0 5]") + polls("[2 7]", ":fail"), status=1))
 
     def test_causal_tests_are_refused_by_name(self) -> None:
@@ -278,7 +280,7 @@ class Workloads(unittest.TestCase):
         text = "\n" + "\n".join(history_of("counter", "a add 2 > ok; a read > ok 2"))
         self.assertNotIn("warning", self.check(text, status=0))
         misspelled = text.replace("counter", "countr")
-        self.assertRegex(self.check(misspelled, status=0), 'warning: standard input:2:1: .*"countr"')
+        self.assertRegex(self.check(misspelled, status=4), 'warning: standard input:2:1: .*"countr"')
         self.assertNotIn("warning", self.check(misspelled, "--model", "counter", status=0))
 
     def test_operations_without_a_workload_are_pointed_out(self) -> None:
