@@ -496,7 +496,7 @@ def check_a_leader_that_is_further_than_a_retry() -> None:
     ops = [{"id": f"ask_{node}", "clients": f"c_{node}", "ops": [
         {"at": "8s", "op": "get a", "to": node, "timeout": "4s", "expect": "ok"}]} for node in ("n1", "n2", "n3")]
     changes = {"system.nodes": {"n1..n3": command}, "network.latency": "80ms", "faults": None, "workload": ops,
-               "expect": "pass"}
+               "check": ["programs"], "expect": "pass"}
     run_in_virtual_time("plain", *(f"--set={path}={json.dumps(value)}" for path, value in changes.items()))
 
 
