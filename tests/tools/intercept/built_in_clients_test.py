@@ -121,8 +121,7 @@ class BuiltInClients(ScenarioRuns):
         self.assertEqual(self.passes(server, workload=workload)["doubts"], [])  # the script expects that
         for operation in workload[0]["ops"]:
             del operation["expect"]
-        result = self.passes(server, workload=workload)
-        self.assertIn("no put of the built-in", str(result.get("warnings")))
+        self.assertIn("`put x 1` failed", str(self.result(server, 4, workload=workload)["doubts"]))
 
     def test_printed_results_in_the_forms_of_jepsen_and_redis(self) -> None:
         entries = "".join(f'{{"process": "a", "type": "{kind}", "op": "{op}", "value": 1}}\n'

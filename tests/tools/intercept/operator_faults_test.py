@@ -133,7 +133,8 @@ class Restarts(ImageRuns):
             for option, expected in ((False, 5), (True, 6)):
                 with self.subTest(verb=verb, option=option):
                     self.passes({**system, "faulty_until_ready": option}, duration="15s", calm="5s",
-                                faults=[{"at": "3s", verb: "n1", "for": "1s"}, second])
+                                faults=[{"at": "3s", verb: "n1", "for": "1s"}, second],
+                                check=["!unchecked.fault"] if verb == "isolate" else [])  # nobody sends anything
                     self.assertEqual(int(self.times("* crash n2")[0]), expected)
 
     def test_the_former_address_is_dead(self) -> None:
@@ -142,7 +143,7 @@ class Restarts(ImageRuns):
                  "print(connect('n1').getpeername()[0], socket.gethostbyaddr('10.1.0.1')[0])")
         system = {**with_client(steps), "ready": {"n1": "busybox ip address | grep {ip}/"}, "final": {"f": "true"}}
         self.passes(system, faults=[{"at": "2s", "crash": "n1", "new_address": True, "for": "1s"}],
-                    check=["programs", "!programs.answers"])
+                    check=["programs", "!programs.answers", "!evidence.load"])
         self.assertEqual(self.printed("d"), ["TimeoutError 1", "TimeoutError 1", "10.1.0.1 n1"])
 
     def test_liveness_is_checked_without_a_budget_once_all_faults_have_healed(self) -> None:

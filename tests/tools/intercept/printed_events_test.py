@@ -126,7 +126,8 @@ class PrintedEvents(ScenarioRuns):
         for fact, step in [("Holds", 1), ("LetsGo", 2)]:
             with self.subTest(fact):
                 self.passes({"nodes": {"n1": "sh take.sh"}, "files": {"take.sh": f"sleep 1; {script} sleep 99"}},
-                            faults=[{"when": f"fact {fact}", "pause": "n1", "for": "2s"}])
+                            faults=[{"when": f"fact {fact}", "pause": "n1", "for": "2s"}],
+                            check=["!unchecked.liveness", "!evidence.load"])
                 self.assertEqual(self.seconds(f"| step {step - 1}") + self.seconds(f"| step {step}"), [1, 3])
 
 

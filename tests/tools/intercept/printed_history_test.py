@@ -68,7 +68,7 @@ class PrintedHistories(ScenarioRuns):
     def test_a_check_without_a_verdict_does_not_pass(self) -> None:
         self.assert_verdicts(printing(LOST[:2]), "programs.history_checked", 4)
         self.write(printing(LOST[:2]), check=["programs", "!programs.history_checked"])
-        self.assertIn("no read succeeded", self.call("run", "s.json", status=0))
+        self.assertIn("no read succeeded", self.call("run", "s.json", status=4))
 
     def test_a_history_that_observes_nothing_does_not_pass(self) -> None:
         for workload, script in [("lock", "a acquire > ok false"), ("", "a read > fail"),
@@ -99,8 +99,8 @@ class PrintedHistories(ScenarioRuns):
         self.violates("programs.set", printing(LOST), stop="fact Printed[line=='done']")
 
     def test_entries_without_a_workload_are_exported(self) -> None:
-        restarted = history_of("", "a put@x 1; a get@x > ok 1")
-        self.assertIn("2 operations", self.assert_verdicts(printing(restarted), None, 0))
+        restarted = history_of("", "a put@x 0 > ok; a put@x 1; a get@x > ok 1")
+        self.assertIn("3 operations", self.assert_verdicts(printing(restarted), None, 0))
         twice = history_of("", "a acquire > ok true; b acquire > ok true")
         self.assert_verdicts(printing(twice, history="mutex"), "programs.history", 1)
         mixed = history_of("counter", "c read > ok 0") + twice

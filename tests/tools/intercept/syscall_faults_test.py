@@ -72,8 +72,9 @@ class SyscallFaults(ScenarioRuns):
     def test_pauses_count_from_the_call_and_are_no_deadlock(self) -> None:
         for verb, end in [("pause_thread", 8), ("pause", 8), ("isolate", 6)]:
             with self.subTest(verb):
+                idle = ["!unchecked.fault", "!evidence.faults"] if verb == "isolate" else []  # n1 sends nothing
                 self.passes(python(STEPS), faults=[{"at": "1s", verb: "n1", "syscall": "fsync", "for": "2s"}],
-                            check=["programs", "programs.no_deadlock"])
+                            check=["programs", "programs.no_deadlock", *idle])
                 self.assertEqual([round(time) for time in self.times("after fdatasync of a")], [6])
                 self.assertEqual([round(time) for time in self.times("| ends")], [end])
 
