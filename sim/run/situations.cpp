@@ -36,8 +36,7 @@ bool list_missing_situation(ObligationCollector& run, const ClaimReport& claim, 
   Situation situation = is_history ? Situation{claim.info.name, plan.system->history.call} : *declared;
   // Without an evaluation, the caller knows more: the checker gave up, or a script has no use for the property.
   if (claim.checks == 0 && (situation.call != nullptr || plan.streams.empty())) return false;
-  const bool is_campaign =
-      plan.is_stress_test() || (plan.runs > 1 && std::ranges::any_of(plan.faults, breaks_something));
+  const bool is_campaign = plan.has_other_runs() && std::ranges::any_of(plan.faults, breaks_something);
   // Faults were meant to test something. Without the situation they test nothing, or nothing that any seed could fail.
   const bool is_all_evidence =
       run.result.remarks.evidence.faults_fired > 0 &&

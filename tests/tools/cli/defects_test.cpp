@@ -67,7 +67,8 @@ TEST_CASE("a workload checker warns of timestamps that contradict the lines" * t
 {"process": 1, "type": "ok", "f": "read", "value": 0, "time": 2})";
   const Ran ran = orrery({"check", "-", "--workload", "counter"}, text);
   CHECK(ran.out.find("line 3 has an earlier timestamp than line 2") != std::string::npos);
-  CHECK(orrery({"check", "-", "--workload", "counter", "--order", "times"}, text).status == 0);
+  const Ran by_time = orrery({"check", "-", "--workload", "counter", "--order", "times"}, text);
+  CHECK(by_time.out.starts_with("standard input: valid"));
 }
 
 }  // namespace

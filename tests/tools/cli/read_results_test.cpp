@@ -15,8 +15,8 @@ Ran at_the_end(const std::string& condition) {
     "budget": "none", "faults": [{"at": "2s", "crash": "servers"}],
     "workload": [{"id": "story", "clients": "c1", "ops": [{"at": "1s", "op": "put x 7"}, {"op": "put w old"},
       {"id": "x", "op": "get x"}, {"id": "again", "op": "get x"}, {"id": "w", "op": "get w"}, {"id": "y", "op": "get y"},
-      {"id": "late", "at": "2100ms", "op": "get x", "timeout": "100ms"}]}],
-    "check": ["!defaults", {"id": "so", "sometimes": ")" +
+      {"id": "late", "at": "2100ms", "op": "get x", "timeout": "100ms", "expect": "unknown"}]}],
+    "check": ["!defaults", "!evidence.checks", {"id": "so", "sometimes": ")" +
                                   condition + R"("}], "expect": {"sometimes": ["so"]}})");
 }
 

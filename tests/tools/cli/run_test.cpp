@@ -432,7 +432,8 @@ TEST_CASE_FIXTURE(EchoFile, "a mutant that changed nothing is said to") {
 TEST_CASE("a fault that calm cuts short is pointed out, and runs") {
   const Folder folder;
   const std::string file = folder.write("echo.json", R"({"name": "Echo", "duration": "5s", "calm": "2s",
-    "system": {"kind": "echo", "nodes": 1}, "faults": [{"id": "long", "at": "1s", "pause": "n1", "for": "3s"}]})");
+    "system": {"kind": "echo", "nodes": 1}, "faults": [{"id": "long", "at": "1s", "pause": "n1", "for": "3s"}],
+    "workload": [{"kind": "words", "rate": "20/s"}], "check": ["!evidence.checks"]})");
   const Ran ran = orrery({"run", file});
   CHECK(ran.status == 0);
   CHECK(has(ran.err, "note: " + file + ":2:"));

@@ -66,6 +66,7 @@ void adapt_to_system(const System& system, Json& json) {
   }
   if (system.name == "lease-lock")
     json.update(Json{{"duration", "20s"}, {"recovery", "17s"}});  // leases have to run out
+  if (!system.workloads.empty() && system.workloads.front().kind == "locks") json["workload"][0]["keys"] = 1;
   if (system.name == "placement") json["workload"][0]["rate"] = "4/s";
 }
 

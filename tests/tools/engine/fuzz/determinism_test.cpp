@@ -76,7 +76,7 @@ TEST_CASE_FIXTURE(ScenarioFile, "memory that outlives a run is the finding, not 
   CHECK(steady(again().out) == report);
   std::filesystem::remove(out + "/report.json");
   CHECK(steady(again().out) == report);
-  CHECK(fuzz(file, "planted.remember", {"--seeds", "1..60", "--known", out}).status == 0);
+  CHECK(fuzz(file, "planted.remember", {"--seeds", "1..60", "--known", out}).status == 4);  // it has no faults
   std::vector<std::string> merge{"merge", "--json"};
   for (const char* shard : {"1/2", "2/2"})
     merge.push_back(folder.write(std::string(shard, 1) + ".json",

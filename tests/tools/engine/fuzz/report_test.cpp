@@ -50,7 +50,7 @@ SeedRecord record_of(std::uint64_t seed, bool fails = false) {
                    {"a.unjudged", ClaimKind::always, 0, false, false}};
   record.faults = {{"crash", seed % 3, 1, true}, {"silent", 0, 0, true}};
   const Doubt never{"unchecked.property", DoubtKind::unexercised, "never"};
-  record.obligations = {{"fault:silent", 0, ObligationLevel::wanted, never},
+  record.obligations = {{"fault:silent", 0, ObligationLevel::expected, never},
                         {"property:a.wanted", seed == 8 ? 1U : 0U, ObligationLevel::expected, never}};
   if (!fails) return record;
   record.outcome = sim::RunOutcome::violation;

@@ -153,7 +153,8 @@ TEST_CASE("a campaign over a library that crashes in three ways minimizes each c
   const Folder folder;
   const std::string file = folder.write("plates.json", text_of(R"("ways": 3, "patience": 3)"));
   const std::string out = folder.at("out");
-  const Ran ran = testbed({&plates::system()}, {"fuzz", file, "--seeds", "1..60", "--jobs", "2", "--out", out});
+  const Ran ran =
+      testbed({&plates::system()}, {"fuzz", file, "--seeds", "1..60", "--jobs", "2", "--out", out, "--no-baseline"});
   CHECK(ran.status == 1);
   const Json report = Json::parse(*read_file(out + "/report.json"));
   CHECK(report["groups"].size() == 3);
