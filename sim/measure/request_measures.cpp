@@ -41,17 +41,24 @@ Measurement latency_of(std::span<const ServiceRecord::Request> requests) {
   return latency;
 }
 
-Measurement fraction_of(std::span<const ServiceRecord::Request> requests, bool counts_successes) {
+Measurement fraction_of(std::span<const ServiceRecord::Request> requests, const Chunked<Duration>& fault_starts,
+                        bool counts_successes) {
+  // What an earlier fault slowed down says nothing about the requests that are open now.
+  const auto is_comparable = [&](const ServiceRecord::Request& each) {
+    return fault_starts.empty() || each.ended < fault_starts[0] || each.ended >= fault_starts.back();
+  };
   Duration slowest{};
   for (const ServiceRecord::Request& each : requests)
-    if (each.result == RequestResult::served) slowest = std::max(slowest, each.ended - each.asked - each.queued);
+    if (each.result == RequestResult::served && is_comparable(each))
+      slowest = std::max(slowest, each.ended - each.asked - each.queued);
   Measurement fraction;
   fraction.kind = Measurement::Kind::shares;
   fraction.unit = Unit::share;
   for (const ServiceRecord::Request& each : requests) {
     const SampleState state = sample_state_of(each);
     const Duration waited = each.ended - each.asked;
-    const bool is_late = is_overdue(waited.count(), slowest.count());
+    const bool is_ordinary = fault_starts.empty() && waited <= each.timeout;
+    const bool is_late = !is_ordinary && is_overdue(waited.count(), slowest.count());
     // Some clients apply their timeout to each attempt, so it does not condemn a request that has begun by itself.
     const bool has_timed_out =
         each.timeout > Duration(0) && waited > each.timeout && (is_late || state == SampleState::not_begun);

@@ -22,6 +22,7 @@ namespace orrery::sim {
 
 /// The fraction that failed, or with `counts_successes` that succeeded. A request without a result has failed if it has
 /// outlasted its timeout. Otherwise it could go either way if it is overdue, and is left out if it is not.
-[[nodiscard]] Measurement fraction_of(std::span<const ServiceRecord::Request> requests, bool counts_successes);
+[[nodiscard]] Measurement fraction_of(std::span<const ServiceRecord::Request> requests,
+                                      const Chunked<Duration>& fault_starts, bool counts_successes);
 
 }  // namespace orrery::sim

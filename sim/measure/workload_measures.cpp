@@ -90,7 +90,7 @@ std::optional<Measurement> measured(const Plan& plan, const World& world, std::s
   if (what == "latency.mean_ns") return summary_of(latency_of(invoked_requests(world, records)), Summary::mean);
   if (what == "response") return latency_of(due_requests(world, records, workload));
   if (what == "unavailable") return outages_of(waits_of(invoked_requests(world, records), world.now()), fault_starts);
-  if (what == "goodput") return fraction_of(due_requests(world, records, workload), true);
+  if (what == "goodput") return fraction_of(due_requests(world, records, workload), fault_starts, true);
   if (what == "retries_per_request") return retries_of(records);
   return std::nullopt;
 }

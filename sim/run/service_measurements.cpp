@@ -63,7 +63,7 @@ Measurement service_outages(Requests requests, const Chunked<Duration>& fault_st
 std::map<std::string, Measurement> service_measurements(const World& world, const Chunked<Duration>& fault_starts) {
   Requests requests = measured_requests(world);
   std::map<std::string, Measurement> all;
-  all["service.failed"] = fraction_of(requests, false);
+  all["service.failed"] = fraction_of(requests, fault_starts, false);
   all["service.latency"] = latency_of(requests);
   all["service.outage"] = service_outages(std::move(requests), fault_starts);
   return all;

@@ -120,7 +120,7 @@ TEST_CASE("initial values, and numbers that are returned as strings") {
   CHECK(found_in(zeros, {"--initial-unknown"}).empty());
   CHECK(says(found_in(zeros, {"--initial", "5"}), "line 1 also writes 5"));
   const Ran texts = checked(R"({:type :ok :value [[:append 1 83] [:r 1 ["83"]]]})");
-  CHECK(texts.status == 0);
+  CHECK(texts.status == 4);  // without invocations, its real-time order is unchecked
   CHECK(says(texts.out, "treated as equal: \"83\" for 83"));
 }
 

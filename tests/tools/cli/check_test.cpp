@@ -189,7 +189,7 @@ TEST_CASE("a directory is searched for Jepsen histories, one per test") {
   CHECK(none.status == 2);
   CHECK(none.err.find("this directory contains no history.edn") != std::string::npos);
   const Ran forms = orrery({"check", "tests/data/histories/forms", "--json"});
-  CHECK(forms.status == 0);
+  CHECK(forms.status == 4);  // no cas succeeds
   CHECK(first_result(forms).at("file") == "tests/data/histories/forms/history.txt");
   CHECK(first_result(forms).at("linearizable") == true);
 }

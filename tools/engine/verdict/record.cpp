@@ -55,7 +55,10 @@ Failure failure_of(const sim::Plan& plan, const sim::RunResult& result, const si
       break;
     case sim::RunOutcome::pass:
       failure.claim = "expectation";
-      failure.signature = {missed.what};
+      for (const sim::ExpectationReport& each : result.expectations)
+        if (!each.ok) failure.signature.push_back(each.what);
+      // An expectation belongs to its file, so a known miss must not excuse that of another.
+      failure.signature.push_back("in " + plan.file.substr(plan.file.rfind('/') + 1));
       failure.evidence = fmt::format("{}: expected {}, got {}", missed.what, missed.expected, missed.actual);
       break;
   }

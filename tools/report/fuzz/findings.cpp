@@ -187,6 +187,7 @@ std::string scope_of(const campaign::ScenarioTally& scenario, const Tally& tally
   if (scenario.runs_once)
     return tally.runs == 0 && tally.is_partial ? ", left to the first shard" : ", run once with its own seed";
   if (tally.verdict() != TestVerdict::passed || !scenario.violates.empty()) return "";
+  if (tally.is_partial && !tally.listed(ObligationState::deferred).empty()) return ", but only `merge` can decide it";
   if (tally.evidence.faults_fired == 0) return ", only the good case: without faults";
   return tally.evidence.operations_succeeded == 0 ? ", without load" : "";
 }

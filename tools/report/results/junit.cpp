@@ -94,14 +94,12 @@ Case property_case(const Report& report, std::uint64_t scenario, const tools::Ta
   return one;
 }
 
-/// A seed reports only the first expectation that it misses, so any such failure leaves the other limits in doubt.
 Case limit_case(const Report& report, std::uint64_t scenario, const std::string& statistic) {
   Case one{"limit " + statistic};
   for (const auto& [id, group] : report.groups) {
     if (group.failure.claim != "expectation" || !failed_here(report, group, scenario)) continue;
-    if (group.failure.signature == std::vector{"stat " + statistic})
+    if (sim::contains(group.failure.signature, "stat " + statistic))
       return {one.name, group.known ? Verdict::skipped : Verdict::failed, group.failure.evidence};
-    one = {one.name, Verdict::skipped, "another expectation failed first"};
   }
   return one;
 }

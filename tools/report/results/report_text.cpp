@@ -266,7 +266,8 @@ void write_expectations(Console& console, Paragraph& paragraph, const ShownRuns&
       paragraph.deeper(visible("measured: " + each.actual));
       continue;
     }
-    if (each.ok && console.verbosity < 1) continue;
+    const bool is_in_heading = each.what == "outcome" && result.plan->expect.kind == sim::Expectation::Kind::pass;
+    if ((each.ok || is_in_heading) && console.verbosity < 1) continue;
     std::string text = visible(fmt::format("{}: expected {}, got {}", each.what, each.expected, each.actual));
     if (!each.ok && each.runs_missed < result.tally.runs)
       text += fmt::format(" (in {} of {} runs, first with seed {})", each.runs_missed, result.tally.runs, each.seed);

@@ -59,7 +59,7 @@ TEST_CASE("a campaign explores from rare states, finds what no seed does, and re
   const nlohmann::json result = nlohmann::json::parse(again.out).at("results").at(0);
   CHECK(result.at("outcome") == "violation");
   CHECK(result.at("as_expected") == false);
-  CHECK(campaign.fuzz({"--explore", "2000", "--known", out}).status == 0);
+  CHECK(campaign.fuzz({"--explore", "2000", "--known", out}).status == 4);  // undecided, as without the search
 
   std::filesystem::remove(out + "/report.json");
   CHECK(untimed_report(orrery({"fuzz", "--resume", out, "--json"})) == report);

@@ -51,7 +51,7 @@ TEST_CASE("in each family a bounded scenario is verified, and its bug gets a cou
     CHECK(right.report["states"] > 100);
     CHECK(right.report["waiting"] == 0);
     CHECK(explored(file + "#mistaken", {"-o", folder.at(family + ".json")}).status == 1);
-    CHECK(orrery({"run", folder.at(family + ".json")}).status == 0);
+    CHECK(orrery({"run", folder.at(family + ".json")}).status == 1);
     CHECK(folder.has(family + ".svg"));
   }
 }

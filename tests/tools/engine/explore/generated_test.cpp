@@ -84,12 +84,15 @@ TEST_CASE("a static variable, or a checker that sees nothing, gives neither a pr
   const System system = system_of(recipe);
   const tools::Folder folder;
   const std::string file = folder.write("generated.json", recipe.scenario());
-  const auto explored = [&] { return tools::testbed({&system}, {"explore", file, "--timers", "1", "--time", "1h"}); };
+  const auto explored = [&] {
+    return tools::testbed({&system}, {"explore", file, "--timers", "1", "--time", "1h", "--set",
+                                      R"(check=["!unchecked.timing", "!unchecked.choices"])"});
+  };
   const auto fuzzed = [&] {
     return tools::testbed({&system}, {"fuzz", file, "--seeds", "1..60", "--set", R"(check=["!evidence.faults"])",
                                       "--out", folder.at("out")});
   };
-  CHECK(explored().status == 0);
+  CHECK_MESSAGE(explored().status == 0, explored().out);
   CHECK(fuzzed().status == 0);
 
   recipe.has_static_variable = true;

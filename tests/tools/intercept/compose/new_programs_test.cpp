@@ -253,7 +253,7 @@ TEST_CASE("the CI job installs what a suite needs") {
   CHECK(has(workflow_for("API=http://api python3 -m pytest", "api.py", ""), " python3-pytest"));
   CHECK(has(workflow_for("pytest", "requirements.txt", "flask"), "pip install --break-system-packages pytest\n"));
   CHECK(has(workflow_for("pytest", "requirements-dev.txt", "httpx"), " -r requirements-dev.txt"));
-  CHECK(has(workflow_for("npx mocha", "api.js", ""), " npm"));
+  CHECK(has(workflow_for("npx mocha", "api.js", ""), "/dist/latest-v26.x"));
   for (const auto& [lines, download] : {std::pair{"go 1.22.0", "/go1.22.0.linux-"},
                                         {"go 1.23 // latest", "/go1.23.0.linux-"},
                                         {"go 1.20\r\n", "/go1.20.linux-"},

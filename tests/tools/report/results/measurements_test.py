@@ -72,7 +72,11 @@ class Trace:
     def failed_millionths(self, end, timeout):
         """The lowest and the highest that the fraction can be."""
         times = [(ended - asked, outcome) for asked, ended, outcome in self.operations(end)]
-        slowest = max(time for time, outcome in times if outcome == "ok")
+        starts = self.fault_starts()
+        slowest = max(ended - asked for asked, ended, outcome in self.operations(end)
+                      if outcome == "ok" and not (starts and starts[0] <= ended < starts[-1]))
+        if not starts:
+            slowest = max(slowest, timeout / 2)
         due = [(time, outcome) for time, outcome in times if outcome != "open" or time > 2 * slowest]
         unknown = sum(outcome == "open" and time <= timeout for time, outcome in due)
         not_ok = sum(outcome != "ok" for _, outcome in due)
