@@ -211,7 +211,8 @@ TEST_CASE("log lines that match a pattern become roles and facts for faults and 
   };
   const Logged right =
       with("echo apply 3 x; echo leads in 8",
-           R"(, "faults": [{"when": "fact Logged[what=='leader', number==8]", "pause": "leader & !n1", "for": "1s"}])");
+           R"(, "faults": [{"when": "fact Logged[what=='leader', number==8]", "pause": "leader & !n1", "for": "1s"}],
+           "check": ["!unchecked.network"])");
   CHECK(right.status == 0);
   CHECK(has(right.log, "n2       * pause n2"));
   CHECK(has(with("echo leads in 7").out, "term 7 has two leaders: n1 and n2"));
@@ -294,7 +295,8 @@ TEST_CASE("a port that nobody listens on is named, and so is a server that does 
   CHECK(
       has(logged(alone("listen"), R"({"workload": [{"id": "load", "kind": "kv", "clients": 1, "rate": "10/s"}]})").out,
           "no server listens on port 6379, to which the clients connect (the option \"port\"); n1 listens on 9000"));
-  const std::string crash = R"({"faults": [{"at": "1s", "crash": "n1", "lose": "nothing", "for": "1s"}]})";
+  const std::string crash = R"({"faults": [{"at": "1s", "crash": "n1", "lose": "nothing", "for": "1s"}],
+    "check": ["!evidence.checks"]})";
   CHECK(logged(alone("listen"), crash).status == 0);
   const std::string once =
       Json{{"n1", "if [ -e pid ]; then echo is locked; exec sleep 99; fi; : > pid; " + doing("listen")}}.dump();
