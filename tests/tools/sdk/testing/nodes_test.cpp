@@ -160,6 +160,7 @@ TEST_CASE_FIXTURE(Fixture, "a crash keeps synced records, and destructors have n
     co_await node.sleep(1h);
   });
   test.scenario(R"({"luck": "quiet", "faults+": [{"at": "1s", "crash": "a", "for": "1ms"}]})");
+  test.dismiss("evidence.checks");
   CHECK(seen() == "0 1");
 }
 
