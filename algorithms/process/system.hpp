@@ -350,7 +350,7 @@ struct Situation {
   bool only_if_named = false;  ///< it takes one particular fault, which a sensible campaign may well lack
 };
 
-/// How to tell users that a main liveness property did not come true.
+/// How to report that a main liveness property did not come true.
 struct OutageText {
   std::string_view property;
   std::string_view symptom;  ///< "no leader was elected"

@@ -46,7 +46,7 @@ class Exposure {
   /// Each fault has its own, because only the end of the run tells which had an effect.
   struct Readings {
     std::uint64_t fired = 0;
-    std::optional<std::uint64_t> checks_before;    ///< its first start
+    std::optional<std::uint64_t> checks_before;  ///< its first start
     std::optional<std::uint64_t>
         attempts_before;  ///< the operations that were over at its first start that the load met
   };
@@ -63,7 +63,7 @@ class Exposure {
   Faults::Tally seen_;
   bool awaits_change_ = false;  // the plan may change the members or their roles, and has not begun to
   std::optional<std::uint64_t> checks_before_change_;  // when the first such operation began
-  std::vector<Readings> readings_;  // in the order of Plan::faults
+  std::vector<Readings> readings_;                     // in the order of Plan::faults
 };
 
 }  // namespace orrery::sim

@@ -209,7 +209,8 @@ std::string written_start(const scenario::Scenario& scenario) {
 Tally ModelCheck::tally() const {
   Tally tally{.evidence = evidence};
   for (const Obligation& each : obligations) tally.add_overall(each);
-  if (found) tally.add_disproved(sim::obligation_id(sim::topics::property, found->claim), found->claim + " is violated");
+  if (found)
+    tally.add_disproved(sim::obligation_id(sim::topics::property, found->claim), found->claim + " is violated");
   return tally;
 }
 

@@ -34,8 +34,8 @@ struct ScenarioRuns {
   campaign::Report report{};  ///< of this scenario alone
   Tally tally{};              ///< from conclude()
   std::vector<SeededRun> runs{};
-  std::optional<sim::PctReport> pct{};           ///< of the last run
-  bool has_lost_run = false;                     ///< its process died, so only where and how is known
+  std::optional<sim::PctReport> pct{};  ///< of the last run
+  bool has_lost_run = false;            ///< its process died, so only where and how is known
 };
 
 struct RunRequest {

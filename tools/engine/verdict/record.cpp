@@ -94,7 +94,7 @@ void add_failure(const sim::Plan& plan, const sim::RunResult& run, SeedRecord& r
   }
   if (has_missed)
     record.failure = failure_of(plan, run, *missed);
-  else if (!has_passed && run.expectations.empty())  // its first boot failed, or its process died
+  else if (!has_passed && run.expectations.empty())  // its first boot failed
     record.failure = failure_of(plan, run, {});
 }
 

@@ -1,5 +1,5 @@
 // The record of one run: all that its verdict and its report are made from. `run`, `fuzz`, `recheck`, `live`, C++ tests
-// and the web page get it from record_of(), which is the one place that decides whether a run has failed.
+// and the web page get it from record_of(), which turns a missed expectation into a failure.
 #pragma once
 
 #include <cstdint>

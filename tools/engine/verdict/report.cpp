@@ -44,7 +44,7 @@ void join(Group& into, const Group& other) {
   into.known = known;
 }
 
-/// A signature's id begins with its claim: one group may have signatures of several.
+/// A signature's id begins with its property: one group may have signatures of several.
 std::string_view claim_of(std::string_view signature_id) { return signature_id.substr(0, signature_id.rfind('-')); }
 
 bool are_alike(const Group& a, const Group& b) {

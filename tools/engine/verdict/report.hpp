@@ -94,9 +94,9 @@ struct FailureSignature {
   std::uint64_t seeds = 0;
 };
 
-/// Failures with one claim whose signatures are alike: most likely one mistake.
+/// Failures of one property whose signatures are similar: most likely one bug.
 struct Group {
-  std::string id;  ///< the claim and a number made of the signature seen most often: raft.log_matching-1f6a03
+  std::string id;  ///< the property and a hash of its most frequent signature: raft.log_matching-1f6a03
   std::uint64_t scenario = 0;
   std::uint64_t seed = 0;                ///< the telling one: the failure with the fewest events, then the least seed
   sim::RunOutcome outcome{};             ///< of that seed
