@@ -55,6 +55,7 @@ class OwedChecks(ImageRuns):
 
     def test_a_driver_that_times_out_is_unanswered_but_one_that_only_sends_is_not(self) -> None:
         self.promoted = ("no_answers",)
+
         def repeating(count: int, step: str) -> dict:
             code = ("import select, socket, time\ndef connect(): return socket.create_connection(('n1', 8000))\n"
                     f"s = connect()\nfor _ in range({count}): s.send(b'?'); {step}")

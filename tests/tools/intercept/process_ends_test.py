@@ -178,7 +178,7 @@ class ProcessEnds(ScenarioRuns):
     def test_ordinary_log_lines_that_resemble_a_crash(self) -> None:
         self.violates_nothing(worker("print('starting\\nNode.js v20.1.0')"))
         self.violates_nothing(worker("import logging\ndef handle():\n  try: {}[1]\n"
-                           "  except KeyError: logging.exception('Error handling request')\nhandle()"))
+                                     "  except KeyError: logging.exception('Error handling request')\nhandle()"))
 
     def test_the_main_thread_must_not_die_while_others_live(self) -> None:
         needs.that(sys.version_info < (3, 13), "a Python that prints tracebacks in C")

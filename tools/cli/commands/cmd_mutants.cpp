@@ -182,6 +182,7 @@ std::vector<Hunt> hunts_of(const MutantsOptions& options, Console& console, Unte
   if (chosen.empty() && others.empty())
     throw BadInput("no system has both mutants and a scenarios/TOPIC/chaos.json here; name a TARGET");
   std::vector<Hunt> hunts;
+  hunts.reserve(chosen.size() + 1);
   for (const System* system : chosen)
     hunts.push_back({targets_of(chaos.at(system->name), console, console.err), system});
   if (!others.empty()) hunts.push_back({targets_of(others, console, console.err, &skipped.files), nullptr});
@@ -254,6 +255,7 @@ std::vector<Swarm> swarms_of(const MutantsOptions& options, Console& console, Un
   const std::vector<Hunt> hunts = hunts_of(options, console, skipped);
   for (const Hunt& hunt : hunts) {
     std::vector<Swarm> here;
+    here.reserve(hunt.targets.size());
     for (const Target& target : hunt.targets) here.push_back({target, load_target(target, {}, console), {}});
     if (hunt.system == nullptr) {
       for (Swarm& swarm : here)
