@@ -64,7 +64,7 @@ class BuiltInClients(ScenarioRuns):
     def test_a_run_in_which_every_operation_fails_is_undecided(self) -> None:
         needs.program("redis-server")
         for command, fails in [(REDIS, False), (REDIS + " --protected-mode yes", True)]:
-            result = self.passes({"nodes": {"n1": command}, "client": "redis"}, duration="2s",
+            result = self.result({"nodes": {"n1": command}, "client": "redis"}, 4 if fails else 0, duration="2s",
                                  workload=[{"id": "load", "kind": "kv", "rate": "10/s", "from": "500ms"}])
             self.assertEqual("workload:load" in [each["id"] for each in result["doubts"]], fails)
 
