@@ -22,7 +22,7 @@ void report_observations(Observer& observer, const World& world, const orrery::S
 bool shows_participation(const WorldSetup& setup, const Node& node, NodeId peer) {
   const NodeSetup& other = setup.nodes[peer.value];
   if (!setup.nodes[node.id.value].server || other.server || !other.group.empty() || node.counts.syncs > 0) return true;
-  return setup.system->rank_field.empty() ||
+  return setup.system == nullptr || setup.system->rank_field.empty() ||
          std::ranges::count(setup.system->operations, OperationRole::change, &OperationSpec::role) == 0;
 }
 

@@ -71,7 +71,8 @@ class QuestionsTest(unittest.TestCase):
     def test_a_campaign_still_checks_other_expectations(self):
         lesson = self.lesson(expect={"state": {"n1.heard": "500"}})
         report = json.loads(self.expect(1, "fuzz", lesson, "--seeds", "1..2", "--jobs", "1", "--json"))
-        self.assertEqual([group["failure"]["trail"] for group in report["groups"]], [["state n1.heard"]])
+        self.assertEqual([group["failure"]["trail"] for group in report["groups"]],
+                         [["state n1.heard", "in lesson.json"]])
 
     def test_raft_passes_when_no_leader_exists_at_the_time_of_its_question(self):
         lesson = self.lesson(duration="8s", system={"kind": "raft"}, check=[],
