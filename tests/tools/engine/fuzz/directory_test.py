@@ -101,7 +101,7 @@ class Directory(unittest.TestCase):
     def test_a_shard_that_fails_without_faults_is_the_result_of_the_merge(self):
         self.write("slow", network={"latency": {"pick": ["1ms", "20ms"]}},
                    check=[{"id": "few", "never": "n1.heard > 3"}])
-        fuzz = "fuzz s/slow.json --seeds 3..4 --no-shrink"
+        fuzz = "fuzz s/slow.json --seeds 3,4,8,6 --no-shrink"
         self.orrery(0, f"{fuzz} --shard 1/2 --out 1")
         self.orrery(1, f"{fuzz} --shard 2/2 --out 2")
         self.assertRegex(self.orrery(1, "merge 1/report.json 2/report.json").splitlines()[0],

@@ -51,7 +51,7 @@ TEST_CASE("the generated faults find that a store keeps its data in memory, and 
   REQUIRE_MESSAGE(made.status == 0, made.err);
   const Ran crashed = orrery({"run", project});
   CHECK(crashed.status == 1);
-  CHECK(has(crashed.out, "violates linearizable"));
+  CHECK(has(crashed.out, "linearizable is violated"));
   std::vector<std::string> others{"run", project, "--json", "--set", "duration=43s"};
   for (const std::string fault : {"kill", "power", "stall_at_change", "crash_at_change"})  // it prints no changes
     others.insert(others.end(), {"--set", "faults." + fault + "=null"});

@@ -27,8 +27,11 @@ struct LiveRun {
 LiveRun run_for_real(const json& scenario, std::vector<std::string> more = {}) {
   more.insert(more.begin(), {"live", "-", "--json", "--seeds", "2"});
   const Ran ran = orrery(std::move(more), scenario.dump());
-  REQUIRE_MESSAGE(ran.status < 2, ran.err);
-  return {ran.status, json::parse(ran.out)};
+  REQUIRE_MESSAGE((ran.status < 2 || ran.status == 4), ran.err);
+  const json report = json::parse(ran.out);
+  // In real time, a fault may happen to meet nothing, which leaves a correct run undecided.
+  CHECK((ran.status == 4) == (report["real"]["verdict"] == "undecided"));
+  return {ran.status, report};
 }
 
 TEST_CASE("a real leader is killed and recovers from its files, and the run is checked, traced and drawn") {
@@ -38,7 +41,7 @@ TEST_CASE("a real leader is killed and recovers from its files, and the run is c
     "stop": "fault kill ended and old.applied_index > 70"})"),
                                    {"--trace", folder.at("t.jsonl"), "--history", folder.at("h.jsonl"), "--diagram",
                                     folder.at("d.svg"), "--data", folder.at("data")});
-  CHECK_MESSAGE(run.status == 0, run.report.dump());
+  CHECK_MESSAGE(run.report["real"]["as_expected"] == true, run.report.dump());
   CHECK(run.report["kills"] == 1);
   CHECK(run.report["events_followed"] > 300);
   CHECK(run.report["real"]["stats"]["facts.SnapshotInstalled"] >= 1);
@@ -61,7 +64,7 @@ TEST_CASE("a scenario's pauses, partitions, disk faults and clock faults reach t
     {"id": "full", "when": "fact LearnerPromoted", "disk_full": "n2", "for": "2s"},
     {"id": "back", "when": "fault full ended", "restart": "n2"}],
     "stop": "fault back started and count(follower) == 2 and n2.applied_index == leader.applied_index"})"));
-  CHECK_MESSAGE(run.status == 0, run.report.dump());
+  CHECK_MESSAGE(run.report["real"]["as_expected"] == true, run.report.dump());
   CHECK(run.report["pauses"] == 1);
   CHECK(run.report["real"]["stats"]["facts.DiskFoundEmpty"] == 1);
   CHECK(run.report["real"]["stats"]["messages.lost.partition"] > 0);
@@ -71,7 +74,7 @@ TEST_CASE("a slow disk delays real nodes, and a stalled one completes nothing") 
   const LiveRun run = run_for_real(live_scenario(R"({"system": {"nodes": 1}, "disk": {"sync": "30ms"},
     "faults": [{"id": "stall", "when": "kv.ops.ok >= 5", "disk_stall": "n1", "for": "600ms"}],
     "stop": "kv.ops.ok >= 20", "expect": {"stats": {"kv.latency.min": ">= 30ms", "kv.latency.max": ">= 500ms"}}})"));
-  CHECK_MESSAGE(run.status == 0, run.report.dump());
+  CHECK_MESSAGE(run.report["real"]["as_expected"] == true, run.report.dump());
 }
 
 TEST_CASE("a bug violates the same property in real servers as in the simulator") {
