@@ -131,7 +131,7 @@ class OperationError : public std::runtime_error {
 /// What an operation means for the evidence of a run.
 enum class OperationRole : std::uint8_t {
   request,
-  change,  ///< it changes the members or the leader, so its success is evidence like a fault
+  change,  ///< it changes the members or the leader, which is evidence like a fault; see System::shows_change
   hold,    ///< it keeps something for a while, so it has succeeded as long as it has not failed
 };
 struct OperationSpec {
@@ -419,6 +419,9 @@ struct System {
   /// For those main safety properties that can be evaluated without any chance to fail.
   std::vector<Situation> situations{};
   std::vector<OutageText> outage_texts{};
+  /// Whether this fact or journal record shows that the members or their roles change. An operation that asks for what
+  /// is already so succeeds without one. Null: each such operation that succeeds has changed something.
+  bool (*shows_change)(const Message& fact_or_record) = nullptr;
 
   [[nodiscard]] OperationRole role_of(const Message& command) const {
     for (const OperationSpec& each : operations)

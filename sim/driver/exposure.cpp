@@ -22,18 +22,22 @@ bool may_make_changes(const Plan& plan) {
   });
 }
 
-/// Whether another operation ended after a successful change began. If there are only changes, they are the load.
-bool change_met_load(const World& world) {
-  std::optional<Duration> first_change;
+bool shows_change(const System& system, std::span<const Effect> effects) {
+  if (system.shows_change == nullptr) return true;
+  return std::ranges::any_of(effects, [&](const Effect& effect) {
+    if (const auto* observed = std::get_if<Observe>(&effect)) return system.shows_change(observed->fact);
+    const auto* appended = std::get_if<Append>(&effect);
+    return appended != nullptr && system.shows_change(appended->record);
+  });
+}
+
+/// Whether another operation ended after this change began. If there are only changes, they are the load.
+bool change_met_load(const World& world, const OperationRecord& change) {
   std::optional<Duration> end_of_load;
-  for (std::size_t i = 0; i < world.history().size(); ++i) {
-    const OperationRecord& each = world.history()[i];
-    if (!is_change(world, each))
+  for (std::size_t i = 0; i < world.history().size(); ++i)
+    if (const OperationRecord& each = world.history()[i]; !is_change(world, each))
       end_of_load = std::max(end_of_load.value_or(Duration(0)), each.done ? each.finished : Duration::max());
-    else if (each.outcome == Outcome::ok && !first_change)
-      first_change = each.invoked;
-  }
-  return first_change && end_of_load.value_or(Duration::max()) >= *first_change;
+  return end_of_load.value_or(Duration::max()) >= change.invoked;
 }
 
 std::uint64_t open_operations(const World& world) {
@@ -61,20 +65,27 @@ LoadCounts load_so_far(const World& world) {
 
 void Exposure::begin(const Faults& faults) {
   readings_.assign(faults.actions().size(), {});
-  awaits_change_ = may_make_changes(faults.plan());
+  may_make_changes_ = may_make_changes(faults.plan());
   note(faults, 0, 0, [] { return 0; });
 }
 
-void Exposure::note_operation(const World& world, const WrittenClaims& written) {
-  if (world.history().empty() || !is_change(world, world.history().back())) return;
-  checks_before_change_ = checks_so_far(world, written);
-  awaits_change_ = false;
+void Exposure::follow_changes(const World& world, const Director::Happening& happening, const WrittenClaims& written) {
+  for (; operations_seen_ < world.history().size(); ++operations_seen_) {
+    if (!is_change(world, world.history()[operations_seen_])) continue;
+    // An effect can come after the reply, but not after the next such operation has begun.
+    std::erase_if(awaited_changes_, [&](std::size_t each) { return world.history()[each].done; });
+    awaited_changes_.push_back(operations_seen_);
+  }
+  if (awaited_changes_.empty() || !shows_change(*world.setup().system, happening.effects)) return;
+  if (!checks_before_change_) checks_before_change_ = checks_so_far(world, written);
+  effective_changes_.insert(effective_changes_.end(), awaited_changes_.begin(), awaited_changes_.end());
+  awaited_changes_.clear();
 }
 
-std::uint64_t Exposure::changes_made(const World& world) const {
-  std::uint64_t made = 0;
-  for (std::size_t i = 0; checks_before_change_ && i < world.history().size(); ++i)
-    made += world.history()[i].outcome == Outcome::ok && is_change(world, world.history()[i]) ? 1U : 0U;
+std::vector<const OperationRecord*> Exposure::changes_made(const World& world) const {
+  std::vector<const OperationRecord*> made;
+  for (const std::size_t each : effective_changes_)
+    if (world.history()[each].outcome == Outcome::ok) made.push_back(&world.history()[each]);
   return made;
 }
 
@@ -110,13 +121,15 @@ std::optional<std::uint64_t> Exposure::earliest(std::optional<std::uint64_t> Rea
 
 bool Exposure::has_met_load(const World& world, const Faults& faults) const {
   const std::optional<std::uint64_t> before = earliest(&Readings::attempts_before, world, faults);
-  return (before && load_so_far(world).attempted > *before) || (checks_before_change_ && change_met_load(world));
+  if (before && load_so_far(world).attempted > *before) return true;
+  const std::vector<const OperationRecord*> changes = changes_made(world);
+  return !changes.empty() && change_met_load(world, *changes.front());
 }
 
 std::uint64_t Exposure::checks_after_fault(const World& world, const Faults& faults,
                                            const WrittenClaims& written) const {
   const std::uint64_t checks = checks_so_far(world, written);  // a checker that gives up takes its count back
-  const std::uint64_t before_change = changes_made(world) > 0 ? checks_before_change_.value_or(checks) : checks;
+  const std::uint64_t before_change = changes_made(world).empty() ? checks : checks_before_change_.value_or(checks);
   return checks - std::min({checks, before_change, earliest(&Readings::checks_before, world, faults).value_or(checks)});
 }
 

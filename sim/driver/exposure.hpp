@@ -30,12 +30,11 @@ class Exposure {
 
   /// Call after every event.
   void after(const World& world, const Director::Happening& happening, const WrittenClaims& written) {
-    if (awaits_change_ && happening.event != nullptr && happening.event->kind == EventKind::arrival)
-      note_operation(world, written);
+    if (may_make_changes_) follow_changes(world, happening, written);
   }
 
-  /// How many operations have succeeded that change the members or their roles.
-  [[nodiscard]] std::uint64_t changes_made(const World& world) const;
+  /// The operations that have succeeded in changing the members or their roles, in the order in which they began.
+  [[nodiscard]] std::vector<const OperationRecord*> changes_made(const World& world) const;
   /// Whether a fault with an effect was in force at some time between the first operation and the last.
   [[nodiscard]] bool has_met_load(const World& world, const Faults& faults) const;
   /// The part of checks_so_far() that came after the start of the first fault with an effect.
@@ -52,7 +51,7 @@ class Exposure {
   };
 
   void note_change(const World& world, const Faults& faults, const WrittenClaims& written);
-  void note_operation(const World& world, const WrittenClaims& written);
+  void follow_changes(const World& world, const Director::Happening& happening, const WrittenClaims& written);
   /// `open`: how many of the attempts are in progress. `checks` is called only when a fault has started for the first
   /// time.
   void note(const Faults& faults, std::uint64_t attempts, std::uint64_t open,
@@ -61,8 +60,11 @@ class Exposure {
                                                       const World& world, const Faults& faults) const;
 
   Faults::Tally seen_;
-  bool awaits_change_ = false;  // the plan may change the members or their roles, and has not begun to
-  std::optional<std::uint64_t> checks_before_change_;  // when the first such operation began
+  bool may_make_changes_ = false;             // of the members or their roles
+  std::size_t operations_seen_ = 0;           // of the world's history, which the next two index
+  std::vector<std::size_t> awaited_changes_;  // operations that have begun, and have shown no effect yet
+  std::vector<std::size_t> effective_changes_;
+  std::optional<std::uint64_t> checks_before_change_;  // at the first effect of such an operation
   std::vector<Readings> readings_;                     // in the order of Plan::faults
 };
 

@@ -158,9 +158,16 @@ void list_workloads(ObligationCollector& run) {
 // --- Scripts
 
 std::string ending_text(const RunState::OperationState& state) {
+  if (state.has_succeeded) return "changed nothing, because it asked for what was already so";
   if (!state.done) return "was still open when the run ended";
   if (state.outcome == Outcome::unknown) return "ended as unknown: it timed out, or its client went down";
   return state.result.empty() ? "failed" : "failed: " + state.result;
+}
+
+bool is_change_without_effect(const ObligationCollector& run, const Message& command) {
+  return run.plan.system->role_of(command) == OperationRole::change &&
+         std::ranges::none_of(driver_of(run.world).exposure().changes_made(run.world),
+                              [&](const OperationRecord* each) { return each->command == command; });
 }
 
 /// `is_optional`: the seed might as well have left it out. `previous`: the ID of the obligation before it in its
@@ -179,12 +186,13 @@ void list_scripted(ObligationCollector& run, const ScriptedOperation& operation,
     return;
   }
   const RunState::OperationState& state = found->second;
-  const bool is_met = state.has_succeeded || !operation.expect.empty() ||
-                      run.plan.expect.operations.contains(operation.id) ||
+  const bool is_met = (state.has_succeeded && !is_change_without_effect(run, operation.command)) ||
+                      !operation.expect.empty() || run.plan.expect.operations.contains(operation.id) ||
                       holds_without_failure(run.plan, operation.command, state.outcome);
   std::string reason = fmt::format("the scripted operation `{}` {}", operation.text, ending_text(state));
   if (is_optional && !run.plan.is_fuzzed()) return run.list.waive(std::move(id), is_met ? 1 : 0, std::move(reason));
-  const std::string remedy = fmt::format(R"({}; if that is intended, give the operation "expect": "{}")", see_diagram,
+  const std::string remedy = fmt::format(R"({}; if that is intended, give the operation "expect": "{}")",
+                                         state.has_succeeded ? "name another node" : see_diagram,
                                          state.done ? name_of(state.outcome) : "open");
   run.list.count(std::move(id), is_met ? 1 : 0, doubts::operation, std::move(reason), remedy).needs_batch = is_optional;
 }

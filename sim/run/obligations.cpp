@@ -11,7 +11,7 @@ namespace orrery::sim {
 namespace {
 
 PassEvidence evidence_of_run(const Plan& plan, const World& world, const RunResult& result) {
-  PassEvidence evidence{driver_of(world).exposure().changes_made(world), load_so_far(world).succeeded};
+  PassEvidence evidence{driver_of(world).exposure().changes_made(world).size(), load_so_far(world).succeeded};
   for (std::size_t i = 0; i < plan.faults.size(); ++i)
     if (counts_as_fault(plan.faults[i]) && !result.faults[i].is_idle)  // a rule for messages counts once
       evidence.faults_fired += std::min(result.faults[i].fired, faults_of(world).actions()[i].fired);

@@ -390,6 +390,7 @@ std::vector<BundleSpec> bundles() {
       {"leave", "leave BACKEND",
        "drains the backend: the balancer sends it no new requests, and it completes those that it has",
        parse_pool<balancing::LeavePool>}));
+  system.shows_change = [](const Message& shown) { return shown.as<balancing::Pooled>() != nullptr; };
   WorkloadSpec requests;
   requests.kind = "requests";
   requests.about =

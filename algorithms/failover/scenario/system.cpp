@@ -104,6 +104,7 @@ Parts bind(const SystemSetup& setup) {
   system.mutants = mutant_specs();
   system.operations = kv::operations();
   for (OperationSpec& spec : operators_operations()) system.operations.push_back(std::move(spec));
+  system.shows_change = [](const Message& shown) { return shown.as<TookOver>() != nullptr; };
   system.workloads = kv::workloads();
   system.workloads.push_back(system.workloads.front());
   system.workloads.back().kind = "kv-open";

@@ -182,6 +182,9 @@ Parts bind_swim(const SystemSetup& setup) {
   system.timers = std::move(timers);
   system.client_timers = {"again"};
   system.records = {&type_of<Lived>(), &type_of<Enter>(), &type_of<Depart>()};
+  system.shows_change = [](const Message& shown) {
+    return shown.as<Began>() != nullptr || shown.as<Departed>() != nullptr;
+  };
   BundleSpec bundle{"swim", {}};
   for (const auto infos : {swim_claim_infos(), swim_rule_infos(), join_claim_infos()})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);

@@ -158,6 +158,10 @@ FactMeaning meaning_of_move(const Message& m) {
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();
   system.operations = hashing::operations();
+  system.shows_change = [](const Message& shown) {
+    const auto* keys = shown.as<KeysMoved>();
+    return keys != nullptr && (keys->moved > 0 || keys->fair_share != Ratio{});
+  };
   std::ranges::find(system.added, "spares", &AddedNodes::name)->can_join = true;
   system.workloads = {hashing::membership_workload()};
   system.measures = measures();

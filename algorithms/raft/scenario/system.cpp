@@ -178,6 +178,11 @@ Parts bind(const SystemSetup& setup) {
   system.rare_paths.insert(system.rare_paths.end(), kv::rare_path_list.begin(), kv::rare_path_list.end());
   system.operations = kv::operations();
   for (OperationSpec& operation : operators_operations()) system.operations.push_back(std::move(operation));
+  system.shows_change = [](const Message& shown) {
+    const auto* appended = shown.as<EntryAppended>();
+    return appended != nullptr ? appended->entry.kind == EntryKind::configuration
+                               : shown.as<TransferBegan>() != nullptr;
+  };
   system.workloads = kv::workloads();
   system.workloads.push_back(membership_workload());
   system.measures = measures();

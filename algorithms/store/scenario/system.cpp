@@ -182,6 +182,7 @@ std::vector<AddedNodes> added_nodes() {
                            &type_of<KeysForgotten>(), &type_of<Wanted>()})
     system.records.push_back(type);
   for (const Type* type : hashing::command_types()) system.records.push_back(type);
+  system.shows_change = [](const Message& shown) { return shown.as<Wanted>() != nullptr; };
   BundleSpec bundle{"sharded-kv", {}};
   for (const auto infos : {claim_infos(), rule_infos(), command_claim_infos()})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);

@@ -148,6 +148,21 @@ class Effects(Commands):
         self.assertNotIn('add "faults"', doubt["remedy"])
         self.assertIsNone(doubt["seed"])  # one run would pass
 
+    def test_a_change_to_what_is_already_so_is_no_evidence(self):
+        voters = {"at": "2s", "op": "set_voters n1 n2 n3"}
+        transfers = [{"id": "first", "at": "2s", "op": "transfer n1"}, {"id": "again", "at": "4s", "op": "transfer n1"}]
+        for fault in [voters, {**voters, "op": "add_server n2"}, {**voters, "op": "remove_server n4"}]:
+            self.assertIn("changed nothing", self.doubts(4, "run", faults=[{"id": "a", **fault}])["script:a"]["reason"])
+            self.doubts(4, "fuzz", faults=[fault])
+        self.doubts(0, "run", faults=[{**voters, "expect": "ok"}])
+        self.doubts(4, "run", faults=transfers, system={**RAFT["system"], "members": ["n1"]})
+
+    def test_a_change_of_a_ring_has_to_change_it(self):
+        for kind, load, idle in [("sharded-kv", [KV], "join n1"), ("placement", [], "weight n1 1")]:
+            ring = {"system": {"kind": kind, "nodes": 4}, "workload": load}
+            self.doubts(4, "run", faults=[{"at": "2s", "op": idle}], **ring)
+            self.doubts(0, "run", faults=[{"at": "2s", "op": "weight n1 2"}], **ring)
+
     def test_limits_without_faults_ask_about_the_good_case(self):
         self.doubts(0, "fuzz", expect={"stats": {"kv.ops.ok": ">= 1"}})
 
