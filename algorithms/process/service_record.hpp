@@ -41,6 +41,7 @@ class ServiceRecord {
     RequestResult result{};
     Duration queued{};   ///< how much of that time it waited for its own client
     Duration timeout{};  ///< how long its client waits for a result; 0 if that is unknown
+    bool has_timed_out = false;  ///< if it is contended: measurements count it as failed all the same
   };
 
   /// The number of the source, which is added if it is new.

@@ -20,9 +20,13 @@ class LockAttempts {
   void begin(const RequestSource& client, Duration now) { waiting_since_.try_emplace(client, now); }
   [[nodiscard]] bool is_waiting(const RequestSource& client) const { return waiting_since_.contains(client); }
   /// Does nothing unless the client is waiting.
-  void give_up(const RequestSource& client, Duration now) {
+  void give_up(const RequestSource& client, Duration now, bool has_timed_out = false) {
     if (const auto wait = waiting_since_.extract(client))
-      locks_[client.kind].unexplained.push_back({wait.mapped(), now, record_.number_of(client), RequestResult::failed});
+      locks_[client.kind].unexplained.push_back({.asked = wait.mapped(),
+                                                 .ended = now,
+                                                 .source = record_.number_of(client),
+                                                 .result = RequestResult::failed,
+                                                 .has_timed_out = has_timed_out});
   }
   /// Also for a renewal, which ends no wait.
   void acquire(const RequestSource& client, Duration now) {

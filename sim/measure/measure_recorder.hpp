@@ -27,7 +27,8 @@ class MeasureRecorder {
   /// Call for each fact of an event, after after().
   void on_fact(const World& world, NodeId by, const Message& fact);
   /// By name, with all that has not ended as a lower bound.
-  [[nodiscard]] std::map<std::string, Measurement> measurements(const World& world) const;
+  [[nodiscard]] std::map<std::string, Measurement> measurements(const World& world,
+                                                                const Chunked<Duration>& fault_starts) const;
   /// One of them for a condition, by its place in System::measures. Of what has not ended, it has only vacancies and
   /// takeovers.
   [[nodiscard]] Measurement measurement(std::size_t index, Duration now) const;

@@ -68,7 +68,7 @@ std::optional<std::int64_t> Pool::figure(Summary summary) const {
 
 bool Pool::may_grow() const {
   if (unfinished.size() == 0) return false;
-  return unit == Unit::share || unfinished.size() == samples.size() || is_overdue(most_open.rank, longest_ended);
+  return unit == Unit::share || longest_ended == 0 || is_overdue(most_open.rank, longest_ended);
 }
 
 std::int64_t Pool::upper_bound(Summary summary) const {
@@ -95,6 +95,7 @@ Pool pool_of(const Measurement& measurement, Duration after) {
     for (const Measurement::Occurrence& each : measurement.counted(after))
       add_to_pool(pool, each.value, each.state >= SampleState::open ? unbounded : each.value,
                   each.state == SampleState::ended);
+    pool.longest_ended = measurement.comparable.value_or(pool.longest_ended);
   } else if (const std::optional<std::int64_t> fraction = measurement.single(after)) {
     const auto unknown = static_cast<std::int64_t>(pool.open + pool.not_begun);
     const std::int64_t total = measurement.total(after);

@@ -38,7 +38,7 @@ struct Pool {
   std::uint64_t not_begun = 0;  ///< likewise, how many were still queued
   SampleSum sum{};              ///< never rounded
   std::uint64_t weight = 0;     ///< what the mean divides it by: the samples, or for a fraction its requests
-  std::int64_t longest_ended = 0;
+  std::int64_t longest_ended = 0;  ///< of those that the unfinished samples can be compared with
   RankedRun most_open{};  ///< by its longest open time, or by how much its fraction could grow
   RankedRun highest{};    ///< by its own figure, if the pool is that of a limit
   RankedRun lowest{};     ///< likewise, negated

@@ -1,6 +1,6 @@
 #include "sim/measure/request_measures.hpp"
 
-#include <algorithm>
+#include "sim/measure/outages.hpp"
 
 namespace orrery::sim {
 namespace {
@@ -8,6 +8,17 @@ namespace {
 SampleState sample_state_of(const ServiceRecord::Request& request) {
   if (request.result == RequestResult::not_begun) return SampleState::not_begun;
   return request.result == RequestResult::waiting ? SampleState::open : SampleState::ended;
+}
+
+/// See longest_comparable(). `with_queue`: a request includes its wait for its client.
+Duration slowest_comparable(std::span<const ServiceRecord::Request> requests, const Chunked<Duration>& fault_starts,
+                            bool with_queue) {
+  std::vector<Wait> waits;
+  waits.reserve(requests.size());
+  for (const ServiceRecord::Request& each : requests)
+    if (each.result == RequestResult::served)
+      waits.push_back({with_queue ? each.asked : each.asked + each.queued, each.ended});
+  return longest_comparable(waits, fault_starts);
 }
 
 }  // namespace
@@ -24,17 +35,21 @@ ServiceRecord::Request request_of(const World& world, const OperationRecord& ope
 
 std::vector<ServiceRecord::Request> queued_requests(const World& world, std::uint32_t stream) {
   const std::vector<Duration> times = world.queued_since(stream);
+  const Chunked<DroppedArrival>& dropped = world.dropped_arrivals(stream);
   std::vector<ServiceRecord::Request> requests;
-  requests.reserve(times.size());
+  requests.reserve(dropped.size() + times.size());
+  for (std::size_t i = 0; i < dropped.size(); ++i)
+    requests.push_back({dropped[i].due, dropped[i].at, 0, RequestResult::failed, dropped[i].at - dropped[i].due});
   for (const Duration due : times)
     requests.push_back(
         {due, world.now(), 0, RequestResult::not_begun, world.now() - due, world.setup().streams[stream].timeout});
   return requests;
 }
 
-Measurement latency_of(std::span<const ServiceRecord::Request> requests) {
+Measurement latency_of(std::span<const ServiceRecord::Request> requests, const Chunked<Duration>& fault_starts) {
   Measurement latency;
   latency.unit = Unit::time;
+  latency.comparable = slowest_comparable(requests, fault_starts, true).count();
   for (const ServiceRecord::Request& each : requests)
     if (each.result == RequestResult::served || sample_state_of(each) != SampleState::ended)
       latency.occurrences.push_back({each.asked, (each.ended - each.asked).count(), no_node, sample_state_of(each)});
@@ -43,14 +58,7 @@ Measurement latency_of(std::span<const ServiceRecord::Request> requests) {
 
 Measurement fraction_of(std::span<const ServiceRecord::Request> requests, const Chunked<Duration>& fault_starts,
                         bool counts_successes) {
-  // What an earlier fault slowed down says nothing about the requests that are open now.
-  const auto is_comparable = [&](const ServiceRecord::Request& each) {
-    return fault_starts.empty() || each.ended < fault_starts[0] || each.ended >= fault_starts.back();
-  };
-  Duration slowest{};
-  for (const ServiceRecord::Request& each : requests)
-    if (each.result == RequestResult::served && is_comparable(each))
-      slowest = std::max(slowest, each.ended - each.asked - each.queued);
+  const Duration slowest = slowest_comparable(requests, fault_starts, false);
   Measurement fraction;
   fraction.kind = Measurement::Kind::shares;
   fraction.unit = Unit::share;

@@ -48,7 +48,7 @@ enum class SampleState : std::uint8_t {
 };
 
 /// Something is in progress at the end of any run. It says more than that once it has lasted twice as long as the
-/// longest that ended: by chance, it often lasts a little longer.
+/// longest comparable one that ended: by chance, it often lasts a little longer.
 [[nodiscard]] constexpr bool is_overdue(std::int64_t so_far, std::int64_t longest_ended) {
   return so_far > 2 * longest_ended;
 }
@@ -71,6 +71,8 @@ struct Measurement {
   Unit unit = Unit::count;
   std::vector<NodeId> by_node;  ///< counts: one for each of these; empty: one for the run
   std::vector<Occurrence> occurrences;
+  /// What is_overdue() compares an unfinished occurrence with. Nothing: the longest that ended.
+  std::optional<std::int64_t> comparable{};
 
   /// The occurrences at `after` or later that are samples. Of Kind::samples, an unfinished one is left out unless it is
   /// above the median of the finished ones, because it has only just begun. REQUIRES: samples or stretches.

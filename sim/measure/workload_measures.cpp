@@ -85,10 +85,11 @@ std::optional<Measurement> measured(const Plan& plan, const World& world, std::s
     if (record.stream < plan.streams.size() && plan.streams[record.stream].workload == workload)
       records.push_back(&record);
   }
-  if (what == "latency") return latency_of(invoked_requests(world, records));
-  if (what == "latency.max_ns") return summary_of(latency_of(invoked_requests(world, records)), Summary::max);
-  if (what == "latency.mean_ns") return summary_of(latency_of(invoked_requests(world, records)), Summary::mean);
-  if (what == "response") return latency_of(due_requests(world, records, workload));
+  const auto latency = [&] { return latency_of(invoked_requests(world, records), fault_starts); };
+  if (what == "latency") return latency();
+  if (what == "latency.max_ns") return summary_of(latency(), Summary::max);
+  if (what == "latency.mean_ns") return summary_of(latency(), Summary::mean);
+  if (what == "response") return latency_of(due_requests(world, records, workload), fault_starts);
   if (what == "unavailable") return outages_of(waits_of(invoked_requests(world, records), world.now()), fault_starts);
   if (what == "goodput") return fraction_of(due_requests(world, records, workload), fault_starts, true);
   if (what == "retries_per_request") return retries_of(records);

@@ -81,7 +81,7 @@ void read_world(const Plan& plan, const World& world, RunResult& result) {
     if (operation.done && !operation.result.empty()) text += ' ' + operation.result;
     result.operations[id] = text;
   }
-  result.measurements = faults.meter().measurements(world);
+  result.measurements = faults.meter().measurements(world, faults.state().fault_starts);
   result.measurements.merge(workload_measures(plan, world, faults.state().fault_starts));
   result.measurements.merge(service_measurements(world, faults.state().fault_starts));
   result.statistics = statistics_of(plan, world, faults.state().facts);

@@ -27,7 +27,7 @@ Requests measured_requests(const ServiceRecord& record) {
   requests.reserve(record.requests().size());
   for (std::size_t i = 0; i < record.requests().size(); ++i)
     if (const auto& request = record.requests()[i];
-        counts[request.source] && request.result != RequestResult::contended)
+        counts[request.source] && (request.result != RequestResult::contended || request.has_timed_out))
       requests.push_back(request);
   return requests;
 }
@@ -64,7 +64,7 @@ std::map<std::string, Measurement> service_measurements(const World& world, cons
   Requests requests = measured_requests(world);
   std::map<std::string, Measurement> all;
   all["service.failed"] = fraction_of(requests, fault_starts, false);
-  all["service.latency"] = latency_of(requests);
+  all["service.latency"] = latency_of(requests, fault_starts);
   all["service.outage"] = service_outages(std::move(requests), fault_starts);
   return all;
 }

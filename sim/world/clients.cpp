@@ -66,6 +66,12 @@ std::uint64_t next_job(const StreamSetup& setup, std::uint64_t slot) {
   return jobs_in(setup, slot + slots_per_job(setup) - 1) * slots_per_job(setup);
 }
 
+Duration end_of_slot(const StreamSetup& setup, const Pace& pace, std::uint64_t slot) {
+  return pace.base + static_cast<std::int64_t>(jobs_in(setup, slot - pace.first_slot) + 1) * pace.interval;
+}
+
+bool is_left_out(const StreamSetup& setup, std::uint64_t slot) { return std::ranges::contains(setup.left_out, slot); }
+
 /// Whether the next arrival is scheduled when an operation ends, and not when it begins.
 bool goes_on_at_finish(const StreamSetup& setup) { return setup.closed || setup.shape.job; }
 
@@ -90,7 +96,7 @@ std::optional<Operation> Clients::begin_next(const PartContext& context, Node& c
     return std::nullopt;
   }
   const std::uint64_t slot = streams_.write()[stream].next_slot++;
-  if (std::ranges::find(setup.left_out, slot) != setup.left_out.end()) {
+  if (is_left_out(setup, slot)) {
     schedule_arrival(context, stream);
     return std::nullopt;
   }
@@ -164,6 +170,22 @@ void Clients::schedule_next(const PartContext& context, std::uint32_t stream) {
   if (!goes_on_at_finish(setup_->streams[stream])) schedule_arrival(context, stream);
 }
 
+void Clients::drop_arrivals(const Node& client, Duration now) {
+  for (std::uint32_t stream = 0; stream < setup_->streams.size(); ++stream)
+    if (setup_->streams[stream].client == client.id) record_dropped(client, stream, now);
+}
+
+void Clients::record_dropped(const Node& client, std::uint32_t stream, Duration now) {
+  const StreamSetup& setup = setup_->streams[stream];
+  if (!setup_->keep_history || setup.closed || setup.spec->skips || client.is_down()) return;
+  const Pace pace = (*streams_)[stream].pace;
+  for (std::uint64_t slot = next_job(setup, (*streams_)[stream].next_slot);; slot += slots_per_job(setup)) {
+    const Duration due = end_of_slot(setup, pace, slot);
+    if (due > std::min(now, setup.until)) return;
+    if (!is_left_out(setup, slot)) streams_.write()[stream].dropped.push_back({due, now});
+  }
+}
+
 void Clients::resume_streams(const PartContext& context, Node& client) {
   for (const std::uint32_t stream : std::exchange(client.waiting, {})) {
     const StreamSetup& setup = setup_->streams[stream];
@@ -190,6 +212,7 @@ void Clients::set_pace(const PartContext& context, const Node& client, std::uint
   constexpr std::uint64_t slots_per_pace = 1'000'000'000;
   const StreamSetup& setup = setup_->streams[stream];
   ENSURE(!setup.closed && (!interval || *interval > Duration(0)));
+  record_dropped(client, stream, context.now);
   Stream& state = streams_.write()[stream];
   const Duration elapsed = std::max(context.now - setup.from, Duration(0));
   if (setup.shape.job) {  // slots keep their numbers, which determine the lock of the job in progress
@@ -261,9 +284,7 @@ std::vector<Duration> Clients::queued_since(const Node& client, std::uint32_t st
   std::vector<Duration> times;
   std::uint64_t slot = next_job(setup, state.next_slot);
   for (std::uint64_t left = setup.spec->skips ? 0 : backlog(client, stream, now); left > 0; --left) {
-    const auto slots_before = static_cast<std::int64_t>(jobs_in(setup, slot - state.pace.first_slot));
-    if (std::ranges::find(setup.left_out, slot) == setup.left_out.end())
-      times.push_back(std::min(now, state.pace.base + (slots_before + 1) * state.pace.interval));
+    if (!is_left_out(setup, slot)) times.push_back(std::min(now, end_of_slot(setup, state.pace, slot)));
     slot += slots_per_job(setup);
   }
   return times;

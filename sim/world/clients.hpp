@@ -42,6 +42,8 @@ class Clients {
   void start(const PartContext& context);
   /// Call when the process has received an operation from begin_next().
   void schedule_next(const PartContext& context, std::uint32_t stream);
+  /// Call before a node goes down. The arrivals that wait for it will never begin.
+  void drop_arrivals(const Node& client, Duration now);
   /// The client has booted. The slots that passed while it was down are skipped.
   void resume_streams(const PartContext& context, Node& client);
   /// See World::set_pace(). REQUIRES: the stream is open, and the interval is positive.
@@ -57,6 +59,10 @@ class Clients {
   [[nodiscard]] std::uint64_t backlog(const Node& client, std::uint32_t stream, Duration now) const;
   /// For each of those: the end of its slot, by which it was due, or `now`. This makes no random choice.
   [[nodiscard]] std::vector<Duration> queued_since(const Node& client, std::uint32_t stream, Duration now) const;
+  /// Those whose slot had ended when the client went down or the pace changed. Empty without WorldSetup::keep_history.
+  [[nodiscard]] const Chunked<DroppedArrival>& dropped_arrivals(std::uint32_t stream) const {
+    return (*streams_)[stream].dropped;
+  }
   /// By operation id, from 1. Empty without WorldSetup::keep_history.
   [[nodiscard]] const Chunked<OperationRecord>& history() const { return history_; }
 
@@ -65,12 +71,15 @@ class Clients {
     std::uint64_t next_slot = 0;
     Pace pace;
     OperationCounts counts{};
+    Chunked<DroppedArrival> dropped{};
   };
 
   /// Gives the operation its id, and records it as in progress.
   void record_begin(Node& client, Operation& operation, std::uint32_t stream, Duration now);
   /// When a slot of an open stream is due.
   [[nodiscard]] Duration slot_time(std::uint32_t stream, std::uint64_t slot) const;
+  /// Records the stream's backlog as dropped. This makes no random choice, and does not change the schedule.
+  void record_dropped(const Node& client, std::uint32_t stream, Duration now);
   void skip_past_slots(std::uint32_t stream, Duration now);
   void schedule_arrival(const PartContext& context, std::uint32_t stream);
   void wake_waiting_streams(const PartContext& context, Node& client);

@@ -51,6 +51,12 @@ struct OperationCounts {
   Duration latency_max{};
 };
 
+/// An arrival that waited for its client, and was dropped before it began.
+struct DroppedArrival {
+  Duration due{};  ///< the end of its slot
+  Duration at{};
+};
+
 /// An operation as the world remembers it.
 struct OperationRecord {
   OperationId id;

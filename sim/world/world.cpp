@@ -298,6 +298,7 @@ void World::replace(NodeId id) {
 
 void World::go_down(NodeId id, Status status, std::string_view why) {
   Node& node = nodes_.write(id);
+  clients_.drop_arrivals(node, now_);
   const std::vector<Event> parked = node.go_down(status, why);
   transport_.reset_connections_to(id);
   while (!node.outstanding.empty()) finish_operation(node, {node.outstanding.front().id, Outcome::unknown, {}});

@@ -208,6 +208,9 @@ class World final : public WorldView, private PartListener {
   [[nodiscard]] std::vector<Duration> queued_since(std::uint32_t stream) const {
     return clients_.queued_since(nodes_[setup_->streams[stream].client], stream, now_);
   }
+  [[nodiscard]] const Chunked<DroppedArrival>& dropped_arrivals(std::uint32_t stream) const {
+    return clients_.dropped_arrivals(stream);
+  }
   /// How the operations of this stream's workload have ended recently.
   [[nodiscard]] const RecentEnds& recent_ends(std::uint32_t stream) const { return clients_.recent_ends(stream); }
   [[nodiscard]] const Chunked<OperationRecord>& history() const { return clients_.history(); }

@@ -22,19 +22,20 @@ class FreeLockChecker {
     const auto client = [&](const std::string& lock) {
       return RequestSource{step.node, std::string(step.world.name(step.node)), lock};
     };
-    const auto give_up = [&](const std::string& lock) {
-      attempts_.give_up(client(lock), step.now);
+    const auto give_up = [&](const std::string& lock, bool has_timed_out) {
+      attempts_.give_up(client(lock), step.now, has_timed_out);
       if (beliefs.user_of(lock, step.world) != no_node) attempts_.note_use(lock, step.now);
     };
     if (const auto* wanted = fact.as<Wanted>()) attempts_.begin(client(wanted->lock), step.now);
     if (const auto* began = fact.as<HoldBegan>()) attempts_.acquire(client(began->lock), step.now);
     if (const auto* failed = fact.as<AttemptFailed>();
         failed != nullptr && attempts_.is_waiting(client(failed->lock))) {
-      give_up(failed->lock);
+      give_up(failed->lock, false);
       attempts_.begin(client(failed->lock), step.now);
     }
     if (const auto* forgone = fact.as<Forgone>()) {
-      if (forgone->why == "timeout" || forgone->why == "held") give_up(forgone->lock);
+      const bool has_timed_out = forgone->why == "timeout";
+      if (has_timed_out || forgone->why == "held") give_up(forgone->lock, has_timed_out);
       attempts_.forget(step.node);
     }
     if (const std::string* const lock = lock_in_use(fact)) attempts_.note_use(*lock, step.now);

@@ -34,8 +34,8 @@ struct ResultParts {
     return std::tie(what, expected, actual, ok, published, source, advice);
   }
   static auto of(sim::Measurement& x) {
-    auto& [kind, unit, by_node, occurrences] = x;
-    return std::tie(kind, unit, by_node, occurrences);
+    auto& [kind, unit, by_node, occurrences, comparable] = x;
+    return std::tie(kind, unit, by_node, occurrences, comparable);
   }
   static auto of(sim::QuestionReport& x) {
     auto& [question, options, right, explain, asked, judged] = x;

@@ -17,6 +17,7 @@ sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(TESTS / "layout"), str(TESTS / "support")]
 import needs  # noqa: E402
+from plain_measurements import Times, Trace, percentile, state_below  # noqa: E402
 from unittest_summary import components, run_and_summarise, slow  # noqa: E402
 
 ORRERY = str(pathlib.Path(sys.argv[1]).resolve())
@@ -26,103 +27,6 @@ RAFT = {"name": "t", "duration": "30s", "system": {"kind": "raft", "election_tim
         "workload": [{"id": "kv", "kind": "kv", "clients": 2, "think": "200ms", "timeout": "700ms"}],
         "faults": [{"id": "kill", "at": "5s", "crash": "leader", "for": "5s"}]}
 SWEEP = {**RAFT, "duration": "20s", "runs": 6, "sweep": {"system.election_timeout": ["150ms..300ms", "1s..2s"]}}
-
-
-def percentile(samples, percent):
-    return min(x for x in samples if 100 * sum(y <= x for y in samples) >= percent * len(samples))
-
-
-class Times:
-    """Times that have ended, and the lower bounds of those that have not."""
-
-    def __init__(self, ended, still_open, counts_young=False):
-        if ended and not counts_young:
-            still_open = [x for x in still_open if x > percentile(ended, 50)]
-        self.samples = ended + still_open
-        is_overdue = still_open and (not ended or max(still_open) > 2 * max(ended))
-        self.at_worst = ended + [float("inf")] * len(still_open) if is_overdue else self.samples
-
-
-def state_below(bound, lowest, highest):
-    return "missed" if lowest >= bound else "met" if highest < bound else "unchecked"
-
-
-class Trace:
-    def __init__(self, path):
-        self.records = [json.loads(line) for line in path.read_text().splitlines()[1:]]
-
-    def where(self, kind, **keys):
-        return [r for r in self.records if r["k"] == kind and all(r.get(key) == keys[key] for key in keys)]
-
-    def facts(self, name):
-        return self.where("fact", type=name)
-
-    def fault_starts(self):
-        return [r["t"] for r in self.where("fault", phase="start")]
-
-    def operations(self, end):
-        """(invoked, ended, outcome) of each. One that is `open` has lasted until the end."""
-        ends = {r["id"]: (r["t"], r["phase"]) for r in self.where("op") if r["phase"] != "invoke"}
-        return [(r["t"], *ends.get(r["id"], (end, "open"))) for r in self.where("op", phase="invoke")]
-
-    def latencies(self, end):
-        return Times(*([ended - asked for asked, ended, outcome in self.operations(end) if outcome == wanted]
-                       for wanted in ("ok", "open")))
-
-    def failed_millionths(self, end, timeout):
-        """The lowest and the highest that the fraction can be."""
-        times = [(ended - asked, outcome) for asked, ended, outcome in self.operations(end)]
-        starts = self.fault_starts()
-        slowest = max(ended - asked for asked, ended, outcome in self.operations(end)
-                      if outcome == "ok" and not (starts and starts[0] <= ended < starts[-1]))
-        if not starts:
-            slowest = max(slowest, timeout / 2)
-        due = [(time, outcome) for time, outcome in times if outcome != "open" or time > 2 * slowest]
-        unknown = sum(outcome == "open" and time <= timeout for time, outcome in due)
-        not_ok = sum(outcome != "ok" for _, outcome in due)
-        return [10**6 * failed // len(due) for failed in (not_ok - unknown, not_ok)]
-
-    def outages(self, end):
-        """REQUIRES: there is a success before the first fault."""
-        operations = self.operations(end)
-        successes = sorted({ended for _, ended, outcome in operations if outcome == "ok"})
-        last_end = max(ended for _, ended, _ in operations)
-        waits = [(max(last, min(asked for asked, ended, _ in operations if ended > last)), following)
-                 for last, following in zip(successes, [*successes[1:], last_end]) if following > last]
-        starts = self.fault_starts()
-        longest = set()
-        for start, until in [(0, float("inf")), *zip(starts, [*starts[1:], float("inf")])]:
-            overlaps = [min(ended, until) - max(begin, start) for begin, ended in waits]
-            if max(overlaps) > 0:
-                longest.add(waits[overlaps.index(max(overlaps))])
-        return Times([ended - begin for begin, ended in longest if ended <= successes[-1]],
-                     [ended - begin for begin, ended in longest if ended > successes[-1]], counts_young=True)
-
-    def lock_waits(self, end):
-        last = {r["n"]: r for r in self.where("fact") if r["type"] in ("Wanted", "HoldBegan", "Forgone")}
-        ends = {r["n"]: r["t"] for r in self.where("op") if r["phase"] != "invoke"}
-        return Times(self.spans("Wanted", "HoldBegan", "lock"),
-                     [end - r["t"] for n, r in last.items() if r["type"] == "Wanted" and ends.get(n, 0) <= r["t"]])
-
-    def times_until(self, records, end, counts_young=False):
-        """From each fault to the first of these records after it, or to the end."""
-        firsts = {at: min((r["t"] for r in records if r["t"] > at), default=None) for at in self.fault_starts()}
-        return Times([first - start for start, first in firsts.items() if first],
-                     [end - start for start, first in firsts.items() if not first], counts_young)
-
-    def spans(self, begin, end, field):
-        """For each fact `end`, the time since its node's last fact `begin` with the same field."""
-        begun, lengths = {}, []
-        for r in self.where("fact"):
-            if r["type"] == begin:
-                begun[r["n"], r["body"][field]] = r["t"]
-            elif r["type"] == end:
-                lengths.append(r["t"] - begun[r["n"], r["body"][field]])
-        return lengths
-
-    def delays(self, records):
-        """From each fault to the first of these records after it."""
-        return [min(r["t"] for r in records if r["t"] > start) - start for start in self.fault_starts()]
 
 
 class ScenarioTest(unittest.TestCase):
@@ -169,11 +73,13 @@ class AgainstTheTrace(ScenarioTest):
         for seed in range(1, 7):
             self.bounds = {f"{name}.{summary}": int(10 ** choices.uniform(7, 10))
                            for name in limited for summary in ("p50", "p99", "max", "mean")}
-            stats = {name: f"< {bound}ns" for name, bound in self.bounds.items()} | {"service.failed.max": "< 3%"}
+            stats = {name: f"< {bound}ns" for name, bound in self.bounds.items()}
+            if "service.latency" in limited:
+                stats["service.failed.max"] = "< 3%"
             yield self.run_traced({
                 **scenario, "name": "t", "seed": seed, "budget": "none", "expect": {"stats": stats},
                 "duration": f"{5000 + int(10 ** choices.uniform(1, 3.6))}ms",
-                "faults": scenario["faults"] + [{"at": "5s", **last_fault}] * (seed % 3 > 0)}, statuses=(0, 1, 4))
+                "faults": scenario["faults"] + [last_fault] * (seed % 3 > 0)}, statuses=(0, 1, 4))
 
     def check_limits(self, name, times):
         states = {limit["name"]: limit["state"] for limit in self.result["limits"]}
@@ -193,7 +99,7 @@ class AgainstTheTrace(ScenarioTest):
     def test_raft_that_is_cut_off_at_random(self):
         scenario = {"system": {"kind": "raft"}, "faults": [{"at": "2s", "crash": "leader", "for": "1s"}],
                     "workload": [{"kind": "kv", "clients": 4, "think": "100ms", "timeout": "3s"}]}
-        for trace in self.cut_off_at_random(scenario, {"crash": "servers"},
+        for trace in self.cut_off_at_random(scenario, {"at": "5s", "crash": "servers"},
                                             ("service.latency", "service.outage", "raft.leaderless")):
             self.check_service_and_its_limits(trace, 3 * SECOND)
             leaderless = trace.times_until(trace.facts("BecameLeader"), self.end, counts_young=True)
@@ -204,9 +110,49 @@ class AgainstTheTrace(ScenarioTest):
     def test_a_lock_that_is_cut_off_at_random(self):
         scenario = {"system": {"kind": "lease-lock", "lease": "1s"}, "faults": [],
                     "workload": [{"kind": "locks", "clients": 3, "think": "50ms", "keys": 1, "timeout": "60s"}]}
-        for trace in self.cut_off_at_random(scenario, {"cut": "c2<->n1"}, ("lock.wait",)):
+        for trace in self.cut_off_at_random(scenario, {"at": "5s", "cut": "c2<->n1"}, ("lock.wait",)):
             self.check("lock.wait", trace.lock_waits(self.end).samples)
             self.check_limits("lock.wait", trace.lock_waits(self.end))
+
+    def check_times_and_their_limits(self, name, times):
+        self.check(name, times.samples)
+        self.check_limits(name, times)
+
+    def test_takeovers_and_handoffs_of_a_lock_that_are_cut_off_at_random(self):
+        crash = {"when": "fact HoldBegan", "crash": "trigger", "for": "100ms"}
+        for system in ({"kind": "lease-lock", "lease": "500ms"}, {"kind": "session-lock", "ttl": "2s"}):
+            scenario = {"system": system, "faults": [{"from": "1s", **crash}],
+                        "workload": [{"kind": "locks", "clients": 4, "think": "10ms", "keys": 1, "timeout": "60s"}]}
+            for trace in self.cut_off_at_random(scenario, {"from": "5s", **crash}, ("lock.takeover", "lock.wait")):
+                self.check_times_and_their_limits(
+                    "lock.takeover", trace.times_until(trace.facts("HoldBegan"), self.end, counts_young=True))
+                self.check_times_and_their_limits("lock.wait", trace.lock_waits(self.end))
+                self.check("lock.taken", [len(trace.facts("HoldBegan"))])
+
+    @components
+    def test_detections_that_are_cut_off_at_random(self):
+        for system, name, fact, field, nodes in (
+                ({"kind": "heartbeats", "timeout": "2s"}, "heartbeats.detection", "Suspected", "subject", "n"),
+                ({"kind": "cluster", "health": {"unhealthy": 1}}, "cluster.detection", "HealthChanged", "backend",
+                 "b")):
+            scenario = {"system": system, "faults": [{"at": "1s", "crash": nodes + "1"}]}
+            for trace in self.cut_off_at_random(scenario, {"at": "5s", "crash": nodes + "2"}, (name,)):
+                ended, still_open = [], []
+                for number, start in enumerate(trace.fault_starts(), 1):
+                    times = [r["t"] for r in trace.facts(fact) if r["body"][field] == f"{nodes}{number}"]
+                    (ended if times else still_open).append(min(times, default=self.end) - start)
+                self.check_times_and_their_limits(name, Times(ended, still_open))
+
+    @components
+    def test_handoffs_of_keys_that_are_cut_off_at_random(self):
+        scenario = {"system": {"kind": "sharded-kv", "nodes": 5}, "faults": [], "workload": [
+            {"kind": "kv", "clients": 2, "think": "100ms"},
+            {"clients": ["admin"], "ops": [{"at": "1s", "op": "leave n5"}, {"at": "4990ms", "op": "leave n4"}]}]}
+        for trace in self.cut_off_at_random(scenario, {"at": "5s", "crash": "servers"}, ("store.handoff_time",)):
+            begun = {r["body"]["epoch"]: r["t"] for r in trace.facts("RingChanged") if r["body"]["configurations"] > 1}
+            ended = [r["t"] - begun.pop(r["body"]["epoch"]) for r in trace.facts("HandOffEnded")]
+            self.check_times_and_their_limits("store.handoff_time",
+                                              Times(ended, [self.end - at for at in begun.values()]))
 
     @components
     def test_other_services_that_are_cut_off_at_random(self):
@@ -214,7 +160,8 @@ class AgainstTheTrace(ScenarioTest):
                                    ("sharded-kv", "kv", "servers")):
             scenario = {"system": {"kind": system}, "faults": [],
                         "workload": [{"kind": kind, "clients": 4, "think": "100ms", "timeout": "3s"}]}
-            for trace in self.cut_off_at_random(scenario, {"crash": node}, ("service.latency", "service.outage")):
+            for trace in self.cut_off_at_random(scenario, {"at": "5s", "crash": node},
+                                                ("service.latency", "service.outage")):
                 self.check_service_and_its_limits(trace, 3 * SECOND)
 
     def test_raft_whose_leader_crashes_is_isolated_and_pauses(self):
@@ -448,6 +395,43 @@ class UnfinishedRequests(ScenarioTest):
                          r"(?s)expected < 1%, got 0%\.\.89\.\d+%.*failed operations >0%")
         self.assertEqual(self.states, ["unchecked"])
         self.orrery("run", None, "s.json", "--set", "workload.kv.timeout=2s", statuses=(1,))
+
+    STALL = {"name": "t", "duration": "20s", "system": {"kind": "raft", "nodes": 3}, "budget": "none",
+             "workload": [{"id": "kv", "kind": "kv", "clients": 2, "rate": "20/s", "timeout": "60s"}]}
+
+    def states_after_a_stall(self, stats, *last_faults, status):
+        faults = [{"at": "2s", "pause": "servers", "for": "3s"}, *last_faults]
+        result, = self.results("run", {**self.STALL, "faults": faults, "expect": {"stats": stats}}, statuses=(status,))
+        return [limit["state"] for limit in result["limits"]]
+
+    def test_an_earlier_stall_hides_no_hang_in_the_failed_fraction(self):
+        stats = {"service.failed.max": "< 1%"}
+        self.assertEqual(self.states_after_a_stall(stats, status=0), ["met"])
+        self.assertEqual(self.states_after_a_stall(stats, {"at": "17s", "crash": "servers"}, status=4), ["unchecked"])
+
+    def test_an_earlier_stall_hides_no_hang_in_a_maximum(self):
+        stats = dict.fromkeys(("service.latency.max", "service.outage.max", "kv.unavailable.max"), "< 5s")
+        self.assertEqual(self.states_after_a_stall(stats, status=0), ["met"] * 3)
+        self.assertEqual(self.states_after_a_stall(stats, {"at": "17s", "crash": "servers"}, status=4),
+                         ["unchecked"] * 3)
+
+    def test_a_lock_acquisition_that_times_out_has_failed(self):
+        result, = self.results("run", {
+            "name": "t", "duration": "10s", "system": {"kind": "lease-lock", "lease": "20s"},
+            "workload": [{"id": "a", "clients": "ann", "ops": [
+                             {"at": "500ms", "op": "acquire job"}, {"op": "hold job 3s"}, {"op": "release job"}]},
+                         {"id": "b", "clients": "bob", "ops": [{"at": "1s", "op": "acquire job", "timeout": "1s"}]}]},
+            statuses=(4,))  # a scripted operation has failed
+        self.assertEqual(result["stats"]["service.failed.max_ppm"], 500_000)
+
+    def test_queued_arrivals_that_are_dropped_have_failed(self):
+        # The client is stuck from 2 s to 9 s, in which 140 arrivals are due. It has begun the first.
+        for fault in ({"crash": "c1"}, {"load": "kv", "rate": "10/s"}):
+            result, = self.results("run", {
+                **self.STALL, "workload": [{**self.STALL["workload"][0], "clients": 1, "until": "9s"}],
+                "faults": [{"at": "2s", "pause": "servers", "for": "8s"}, {"at": "9s", **fault, "for": "5s"}]},
+                statuses=(0, 4))  # the workload ends when the new rate begins
+            self.assertAlmostEqual(result["stats"]["service.failed.max_ppm"] / 10**6, 140 / 180, delta=0.012)
 
     def test_requests_that_have_only_just_begun_leave_no_doubt(self):
         result, = self.results("run", {
