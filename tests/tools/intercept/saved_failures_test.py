@@ -49,6 +49,34 @@ class SavedFailures(ScenarioRuns):
     def failing_seeds(self, target, seeds, *options):
         return [each["seed"] for each in self.report("fuzz", target, "--seeds", seeds, *options, status=1)["failures"]]
 
+    def test_a_program_that_a_run_does_not_find_is_reported_with_its_file_and_node(self):
+        (self.directory / "job").mkdir()
+        (self.directory / "job/lost.json").write_text(json.dumps(
+            {"name": "lost", "duration": "1s", "system": {"kind": "programs", "nodes": {"n1": "no-such-program"}}}))
+        self.assertIn("job/lost.json, seed 1: n1: no-such-program is not installed",
+                      self.call("fuzz", "job", "--seeds", "1", status=2))
+
+    def test_a_changed_setting_fixes_a_counterexample_of_the_model_checker(self):
+        scenario = json.loads((TESTS.parent / "scenarios/locking/every-order.json").read_text())
+        del scenario["variants"], scenario["teach"]
+        scenario["system"]["fencing"] = False
+        (self.directory / "lock.json").write_text(json.dumps(scenario))
+        self.call("explore", "lock.json", "-o", "saved.json", status=1)
+        self.call("recheck", "saved.json", "--seeds", "3", status=1)
+        self.edit("lock.json", '"fencing": false', '"fencing": true')
+        self.assertIn('"system" has changed in lock.json', self.call("recheck", "saved.json", "--seeds", "3", status=0))
+        # An override is part of the original, so it does not count as a changed setting.
+        self.call("explore", "lock.json", "--set", "system.fencing=false", "-o", "set.json", status=1)
+        self.call("recheck", "set.json", "--seeds", "3", status=1)
+
+    @slow
+    def test_a_failure_of_a_mutant_records_the_settings_of_its_scenario(self):
+        shutil.copy(TESTS.parent / "scenarios/raft/chaos.json", self.directory / "chaos.json")
+        self.call("mutants", "chaos.json", "--mutant", "raft.no_uptodate_check", "--strategy", "random",
+                  "--out", "found", status=0)
+        saved = self.directory / "found/raft.no_uptodate_check-random.json"
+        self.assertEqual(json.loads(saved.read_text())["origin"]["original"]["system"]["kind"], "raft")
+
     @nightly
     def test_failures_survive_a_log_line_and_a_small_shift(self):
         seeds = self.failing_seeds("log-line.json#plain", "1..200", "--max-failures", "5")

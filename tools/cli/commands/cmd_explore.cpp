@@ -111,7 +111,8 @@ int explore_command(Console& console, ExploreOptions options) {
                             .start = start_words(options),
                             .limits = search_limits(options),
                             .rare_order = options.order,
-                            .file = options.output};
+                            .file = options.output,
+                            .overrides = options.selection.overrides};
   request.start_at(options.at);
   check_output(options.keep, OutputKind::saved_search);
   check_output(options.output, OutputKind::saved_failure);

@@ -35,6 +35,7 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/replay/origin.hpp"
 #include "tools/engine/verdict/record.hpp"
 #include "tools/engine/verdict/record_json.hpp"
 #include "tools/engine/verdict/tally.hpp"
@@ -436,6 +437,14 @@ std::string save(const MutantsOptions& options, const MutantCell& cell, OutputKi
   return file;
 }
 
+std::string save_shrunk(const MutantsOptions& options, const MutantCell& cell, const MutantScore& score) {
+  if (score.shrunk.empty()) return "";
+  RunSpec found = spec_of(cell.scenario.plan, {cell.strategy}, score.attempt);
+  found.source.overrides.set = options.set;
+  return save(options, cell, OutputKind::saved_failure,
+              with_original(score.shrunk, original_of(cell.scenario, found, {})));
+}
+
 /// The picks of a find of `guided`.
 std::string save_picks(const MutantsOptions& options, const MutantCell& cell, const MutantScore& score) {
   if (options.out.empty() || score.attempt.mutations.empty()) return "";
@@ -509,7 +518,7 @@ int mutants_command(Console& console, const MutantsOptions& options) {
       if (score.found && !options.no_shrink) {
         one["steps"] = score.steps > 0 ? Json(score.steps) : Json();
         one["not_shrunk"] = score.not_shrunk;
-        one["shrunk"] = save(options, cells[i], OutputKind::saved_failure, score.shrunk);
+        one["shrunk"] = save_shrunk(options, cells[i], score);
       }
       one["timing"] = {{"wall_ns", score.wall_ns}, {"shrink_ns", score.shrink_ns}};
       campaigns.push_back(std::move(one));

@@ -19,6 +19,7 @@
 #include "tools/engine/explore/frozen.hpp"
 #include "tools/engine/explore/rare_search.hpp"
 #include "tools/engine/explore/search_verdict.hpp"
+#include "tools/engine/replay/origin.hpp"
 
 namespace orrery::tools {
 namespace {
@@ -220,7 +221,9 @@ ModelCheck model_check(const ModelCheckRequest& request) {
   std::string file = request.file;
   if (file.empty()) file = free_failure_path(found_name(request.scenario.plan, result.found->claim));
   try {
-    write_output(file, OutputKind::saved_failure, result.found->text);
+    const OriginalScenario original =
+        original_of(request.scenario, spec_of(request.scenario.plan, request.overrides), {});
+    write_output(file, OutputKind::saved_failure, with_original(result.found->text, original));
     result.file = std::move(file);
   } catch (const BadInput& error) {
     if (!request.file.empty()) throw;

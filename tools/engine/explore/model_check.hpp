@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/base/input/loading.hpp"
 #include "tools/engine/explore/exploration.hpp"
 #include "tools/engine/explore/found_run.hpp"
 #include "tools/engine/verdict/tally.hpp"
@@ -25,6 +26,7 @@ struct ModelCheckRequest {  // NOLINT(bugprone-exception-escape): JSON moves wit
   bool from_rare_points = false;
   std::optional<explore::Order> rare_order{};  ///< see search_rare_moments()
   std::string file{};  ///< for a counterexample; empty: one in the current directory, named after the scenario
+  Overrides overrides{};  ///< that the scenario was loaded with, for the counterexample's origin
   std::function<void()> on_search_end{};              ///< called in the process of the search; may be empty
   std::function<void(std::string_view)> on_output{};  ///< gets that process's standard error; may be empty
 

@@ -13,6 +13,7 @@
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
+#include "tools/base/input/loading.hpp"
 #include "tools/engine/fuzz/journal/packed_record.hpp"
 #include "tools/engine/verdict/coverage_points.hpp"
 #include "tools/engine/verdict/record_json.hpp"
@@ -22,6 +23,13 @@ namespace {
 
 constexpr std::uint64_t ahead_max = 4'096;  // runs begun and not yet in the report
 constexpr std::uint64_t queued_max = 4;     // jobs per worker that wait for one
+
+/// Some bad input, such as a missing program, shows only in a run. Its message names the node, but not the file.
+SeedRecord run_named_seed(const scenario::Scenario& scenario, std::uint64_t position, const tools::RunSpec& spec) try {
+  return run_seed(scenario, position, spec);
+} catch (const tools::BadInput& error) {
+  throw tools::BadInput(fmt::format("{}, seed {}: {}", tools::label_of(scenario.plan), spec.seed, error.what()));
+}
 
 }  // namespace
 
@@ -160,7 +168,8 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
     const Json json = scenario::parse_json(job);
     const auto scenario = json.at(0).get<std::uint64_t>();
     const sim::Attempt attempt{json.at(1).get<std::uint64_t>(), read_mutations(json.at(2))};
-    SeedRecord record = run_seed(scenarios_[scenario], scenario, limits_.spec_of(scenarios_[scenario].plan, attempt));
+    SeedRecord record =
+        run_named_seed(scenarios_[scenario], scenario, limits_.spec_of(scenarios_[scenario].plan, attempt));
     if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);
     return fmt::format("{} {}", std::chrono::nanoseconds(Clock::now() - began).count(), packed_text(record));
   });

@@ -138,6 +138,12 @@ SavedTexts with_origin(const std::string& text, const SavedOrigin& origin) {
   return {formatted("saved failure", trace::line_of(file)), formatted("manifest", trace::line_of(manifest))};
 }
 
+std::string with_original(const std::string& text, const OriginalScenario& original) {
+  trace::Json file = scenario::parse_json(text);
+  file["origin"]["original"] = original_json(original);
+  return formatted("saved failure", trace::line_of(file));
+}
+
 OriginalScenario original_of(const scenario::Scenario& scenario, const RunSpec& found, FailureRate rate) {
   if (OriginalScenario earlier = read_origin(scenario).original; !earlier.label.empty()) return earlier;
   const std::string project = project_directory() + "/";

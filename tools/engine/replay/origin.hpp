@@ -59,6 +59,8 @@ struct SavedTexts {
 [[nodiscard]] SavedOrigin read_origin(const scenario::Scenario& saved);
 /// `text`: the scenario that fuzzing or shrinking has made.
 [[nodiscard]] SavedTexts with_origin(const std::string& text, const SavedOrigin& origin);
+/// For a failure that is saved without a manifest.
+[[nodiscard]] std::string with_original(const std::string& text, const OriginalScenario& original);
 
 /// The original of a failure that the run `found` of `scenario` has: that scenario, or its own original.
 [[nodiscard]] OriginalScenario original_of(const scenario::Scenario& scenario, const RunSpec& found, FailureRate rate);
