@@ -86,13 +86,16 @@ LimitCheck check_limit(const Expectation::Statistic& limit, const Pool& pool) {
     return check;
   }
   const bool needs_confidence = limit.published && limit.published->ci;
-  if (pool.is_rounded && (needs_confidence || summary == Summary::p99_over_p50))
+  if (pool.is_rounded && needs_confidence)
     return {LimitState::unchecked, check.actual,
-            fmt::format("the limit on {} needs exact samples, and a campaign rounds them", limit.name),
-            "check it with `run`"};
+            fmt::format("the confidence interval of {} needs exact samples, and a campaign rounds them", limit.name),
+            R"(check it with `run`, or replace "ci" with "within")"};
 
   const bool is_exact = figure.lo == figure.hi;
   if (summary == Summary::p99_over_p50 && !is_exact) figure.lo = 0;  // the median may grow too
+  // Rounding moves each of the two percentiles by up to 5%.
+  const bool is_rough_ratio = summary == Summary::p99_over_p50 && is_exact && pool.is_rounded;
+  if (is_rough_ratio) figure = {figure.lo - figure.lo / 10, figure.hi + figure.hi / 9};
   const bool has_range = !limit.published || limit.published->within || !needs_confidence;
   check.state = has_range ? state_within(*test, figure) : LimitState::met;
   const bool is_confirmed = limit.published && !pool.is_rounded && add_confidence(limit, pool, summary, check.actual);
@@ -101,6 +104,11 @@ LimitCheck check_limit(const Expectation::Statistic& limit, const Pool& pool) {
 
   if (check.state == LimitState::missed) check.seed = (figure.lo < test->first ? pool.lowest : pool.highest).seed;
   if (check.state != LimitState::unchecked) return check;
+  if (is_rough_ratio)
+    return {LimitState::unchecked, check.actual,
+            fmt::format("{} is too close to its limit for the rounded samples of a campaign: expected {}, got about {}",
+                        limit.name, expected_text(limit), check.actual),
+            "check it with `run`, or leave the limit a margin of 12%"};
   check.doubt = fmt::format("the limit on {} depends on what had not ended when the run did: expected {}, got {}",
                             limit.name, expected_text(limit), check.actual);
   check.remedy = R"(use a longer "duration", or give the workload a shorter "timeout")";

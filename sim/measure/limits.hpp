@@ -25,7 +25,7 @@ struct LimitCheck {
 [[nodiscard]] LimitCheck check_limit(const Expectation::Statistic& limit, const Pool& pool);
 
 /// Rounds the samples of one run, but none of them across a bound of the limit. So its verdict stays exact, unless that
-/// needs a ratio or a confidence interval, which are then left unchecked.
+/// needs a ratio that is close to the limit, or a confidence interval, which are then left unchecked.
 void round_for_limit(const Expectation::Statistic& limit, Pool& pool);
 
 /// Whether a test can only be checked on all runs together, as that of a mean can. An upper limit on a maximum, a lower

@@ -36,12 +36,18 @@ class ExpectationObligations {
                    fmt::format("{} has a limit, but no sample", limit.name),
                    "add the load or the faults that it measures")
             .cause = run_.stalled;
+      else if (plan_.is_fuzzed())
+        list_
+            .count(std::move(id), 0, doubts::limit,
+                   fmt::format("the limit on {} is a total over {} runs, and was not checked", limit.name, plan_.runs),
+                   R"(check it with `run`, or remove "runs" and write the limit for one run)")
+            .needs_batch = true;
       else
-        list_.count(
-            std::move(id), 0, doubts::limit,
-            fmt::format("the limit on {} is about all runs of the scenario together, and was not checked{}", limit.name,
-                        plan_.is_fuzzed() ? "" : "; this run has " + check_limit(limit, pool).actual),
-            "check it with `run`, without --seed");
+        list_.count(std::move(id), 0, doubts::limit,
+                    fmt::format("the limit on {} is about all runs of the scenario together, and was not checked; "
+                                "this run has {}",
+                                limit.name, check_limit(limit, pool).actual),
+                    "check it with `run`, without --seed");
     }
   }
 

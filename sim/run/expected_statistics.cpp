@@ -63,7 +63,7 @@ Pool pool_for_limit(const RunResult& run, const Expectation::Statistic& limit) {
 
 bool can_check_limit(const Plan& plan, const Expectation::Statistic& limit) {
   if (plan.batch == Batch::excerpt) return !needs_all_runs(limit);
-  return !plan.is_fuzzed() || !depends_on_run_count(limit);
+  return !plan.is_fuzzed() || !depends_on_run_count(limit) || plan.runs == 1;
 }
 
 ExpectationReport report_of_limit(const Expectation::Statistic& limit, const LimitCheck& check) {
@@ -78,7 +78,8 @@ ExpectationReport report_of_limit(const Expectation::Statistic& limit, const Lim
 std::vector<ExpectationReport> judge_statistics_of_run(const Plan& plan, const RunResult& run) {
   std::vector<ExpectationReport> reports;
   for (const Expectation::Statistic& limit : plan.expect.statistics) {
-    if (!plan.is_only_run() && needs_all_runs(limit)) continue;
+    const bool counts_one_run = plan.is_fuzzed() && plan.runs == 1 && depends_on_run_count(limit);
+    if (!plan.is_only_run() && needs_all_runs(limit) && !counts_one_run) continue;
     const Pool pool = pool_for_limit(run, limit);
     LimitCheck check = check_limit(limit, pool);
     if (pool.runs == 0 && !parse_statistic(limit.name).summary) check.state = LimitState::missed;

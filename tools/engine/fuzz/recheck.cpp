@@ -105,6 +105,7 @@ class Rechecker {
             ? 1
             : settings_.seeds.value_or(seeds_to_confirm_fix(original_rate(), settings_.confidence_percent));
     const RecheckStage& stage = result_.stages.emplace_back(RecheckStage{RecheckStage::Kind::original, needed});
+    pooled_.push_back(measurements_for(whole));
     while (stage.passed < needed) {
       if (!search({whole}, original.seed + stage.runs, needed - stage.passed, original.strategy)) return false;
       if (stage.runs - stage.passed < needed) continue;
@@ -120,6 +121,16 @@ class Rechecker {
       result_.reason =
           "no seed of the original scenario evaluated the property that was violated; if you have renamed it, rename "
           "it in the saved file too";
+      return;
+    }
+    // Only the scenario as it is now has to meet its limits. A seed that misses one by itself is another failure.
+    for (const Limit& limit : pooled_.front().limits) {
+      const sim::LimitCheck check = limit.check(false);
+      if (check.state != Limit::State::missed || limit.state == Limit::State::missed) continue;
+      result_.reason = fmt::format(
+          "the failure did not show, but the original scenario misses its limit on {}: expected {}, got {} over {}; "
+          "fix that too, or pool more seeds with --seeds",
+          limit.name, sim::expected_text(limit), check.actual, counted(limit.pool.runs, "seed"));
       return;
     }
     if (whole.plan.faults.empty() || result_.origin.original.label.empty())  // no more is asked than this one failure
@@ -202,6 +213,7 @@ class Rechecker {
   /// A pass says nothing if the run did not get as far as the property.
   void note_coverage(const campaign::Report& report) {
     result_.tally.join(campaign::tally_of_runs(report, 0));
+    pooled_.back().join(report.scenarios.front().measurements);
     std::vector<std::string> names = saved_.plan.expect.violates;
     names.push_back(result_.origin.claim);
     for (const std::string& name : names) {
@@ -266,6 +278,7 @@ class Rechecker {
   const RecheckSettings& settings_;
   Recheck result_;
   std::optional<campaign::FailureCause> saved_cause_ = campaign::cause_in_text(result_.origin.signature);
+  std::vector<Measurements> pooled_;  // of each version of the original scenario
   bool has_checked_property_ = false;
   bool is_check_expected_ = false;
   Clock::time_point deadline_ = Clock::now() + settings_.time;

@@ -100,7 +100,8 @@ Json json_of(const ScenarioTally& scenario, const tools::Tally& tally, std::uint
   if (!scenario.skipped.empty()) json["skipped"] = scenario.skipped;
   tools::add_tally_json(tally, json);
   for (const tools::Limit& limit : scenario.measurements.limits)
-    if (sim::depends_on_run_count(limit)) json["not_judged"].push_back(limit.name);
+    if (sim::depends_on_run_count(limit) && limit.state == sim::LimitState::unchecked)
+      json["not_judged"].push_back(limit.name);
   if (!scenario.measurements.main.empty() || !scenario.measurements.limits.empty()) {
     tools::add_measurements_json(scenario.measurements, tally.is_partial, json);
     json["samples"] = packed(scenario.measurements);

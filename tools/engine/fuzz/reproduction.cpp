@@ -1,10 +1,12 @@
 // The file is reloaded before it is drawn, so that the diagram shows what the file really does.
 #include "tools/engine/fuzz/reproduction.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "sim/measure/limits.hpp"
 #include "sim/plan/backend.hpp"
 #include "sim/plan/simulator_limit.hpp"
 #include "sim/run/run.hpp"
@@ -53,6 +55,19 @@ bool is_of_many_runs(const JsonValue* draw) {
   return name != nullptr && is_view_of_many_runs(name->text);
 }
 
+/// A count over all `runs` says nothing about one of them.
+void erase_limits_on_counts(const sim::Plan& plan, JsonValue& root) {
+  trace::Json expect = scenario::parse_json(formatted(root)).value("expect", trace::Json());
+  std::size_t erased = 0;
+  const auto erase_in = [&](trace::Json& entry) {
+    for (const sim::Expectation::Statistic& limit : plan.expect.statistics)
+      if (sim::depends_on_run_count(limit) && entry.contains("stats")) erased += entry["stats"].erase(limit.name);
+  };
+  erase_in(expect);
+  if (expect.is_array()) std::for_each(expect.begin(), expect.end(), erase_in);
+  if (erased > 0) set_member(root, "expect", expect);
+}
+
 }  // namespace
 
 bool is_view_of_many_runs(std::string_view view) { return view == "sweep" || view == "cdf"; }
@@ -66,6 +81,7 @@ std::string pinned_scenario(const scenario::Scenario& scenario, const campaign::
     for (const std::string& entry : implied) check.push_back(entry);
     set_member(root, "check", check);
   }
+  if (scenario.plan.runs > 1) erase_limits_on_counts(scenario.plan, root);
   root.members.erase("runs");
   root.members.erase("teach");
   if (is_of_many_runs(root.find("draw"))) root.members.erase("draw");

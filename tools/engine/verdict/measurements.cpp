@@ -69,10 +69,11 @@ void Measurements::measure(const sim::Plan& plan, const sim::RunResult& run) {
             pool.open, pool.not_begun};
   }
   for (Limit& limit : limits) {
-    if (!run.cut_short && sim::can_check_limit(plan, limit)) limit.pool = sim::pool_for_limit(run, limit);
+    const bool is_pooled = !plan.is_fuzzed() || !sim::depends_on_run_count(limit);
+    if (is_pooled && !run.cut_short && sim::can_check_limit(plan, limit)) limit.pool = sim::pool_for_limit(run, limit);
     for (const sim::ExpectationReport& each : run.expectations)
-      if (!each.ok && each.what == "stat " + limit.name && each.expected == sim::expected_text(limit))
-        limit.state = Limit::State::missed;
+      if ((!each.ok || !is_pooled) && each.what == "stat " + limit.name && each.expected == sim::expected_text(limit))
+        limit.state = each.ok ? Limit::State::met : Limit::State::missed;
   }
 }
 

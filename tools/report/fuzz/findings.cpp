@@ -99,6 +99,16 @@ std::string group_command(const campaign::Report& report, const campaign::Group&
   return bred ? command : command + how;
 }
 
+/// A run checks a pooled limit only if it is the scenario's only one.
+void add_replay(CampaignFinding& finding, const campaign::Report& report, const campaign::ScenarioTally& scenario,
+                const ListedObligation& obligation) {
+  if (!obligation.seed) return;
+  const bool is_pooled = sim::topic_of(obligation.id) == sim::topics::limit && obligation.runs_unmet == 0;
+  finding.add("replay", seed_command(report, scenario, *obligation.seed) + (is_pooled ? " --set runs=1" : ""));
+  if (is_pooled && scenario.runs > 1)
+    finding.add("", fmt::format("this checks the limit on that seed alone, not on all {}", grouped(scenario.runs)));
+}
+
 void add_obligation_findings(std::vector<CampaignFinding>& all, const campaign::Report& report,
                              const campaign::ScenarioTally& scenario, const Tally& tally,
                              const std::string& directory) {
@@ -110,7 +120,7 @@ void add_obligation_findings(std::vector<CampaignFinding>& all, const campaign::
       own.add("to reach it", each.doubt.remedy);
       if (name.contains('.')) own.add("details", fmt::format("{} describe {}", program_name(), name));  // a system's
     }
-    if (each.seed) own.add("replay", seed_command(report, scenario, *each.seed));
+    add_replay(own, report, scenario, each);
   }
   for (const DoubtText& doubt : doubt_texts(tally)) {
     const ListedObligation& each = doubt.obligation;
@@ -118,7 +128,7 @@ void add_obligation_findings(std::vector<CampaignFinding>& all, const campaign::
         all.emplace_back(CampaignFinding::Kind::doubt, scenario.label(), doubt.headline, each.doubt.reason);
     own.details.push_back({"also", doubt.effects});
     own.add("to decide", doubt.remedy);
-    if (each.seed) own.add("replay", seed_command(report, scenario, *each.seed));
+    add_replay(own, report, scenario, each);
     if (!each.file.empty() && !directory.empty())
       own.add("saved", (std::filesystem::path(directory) / each.file).string());
   }

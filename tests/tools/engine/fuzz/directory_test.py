@@ -5,6 +5,7 @@ Usage: directory_test.py ORRERY    (from the repository root)
 
 import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -114,6 +115,76 @@ class Directory(unittest.TestCase):
         for status, expect in ((0, {"violates": "bug"}), (1, "pass")):
             path.write_text(json.dumps({**json.loads(path.read_text()), "expect": expect}))
             self.assertEqual(self.results(status, "fuzz s --seeds 5")["s/saved.json"]["seeds_run"], 1)
+
+    def limit(self, name, stats, **changes):
+        self.write(name, expect={"stats": stats}, **changes)
+
+    def save_miss(self, name, path):
+        self.orrery(1, f"fuzz s/{name}.json --seeds 4 --out {name}")
+        group, = json.loads((self.root / name / "report.json").read_text())["groups"]
+        shutil.copy(self.root / name / group["file"], self.root / path)
+
+    def test_the_replay_of_the_worst_seed_shows_the_miss_of_a_pooled_limit(self):
+        for changes in ({}, {"runs": 3}, {"runs": 3, "check": ["!unchecked.limit"]}):
+            self.limit("slow", {"w.latency.mean": "< 1us"}, **changes)
+            replay = re.search(r"replay +orrery (.*)\n +this checks the limit on that seed alone, not on all 4\n",
+                               self.orrery(1, "fuzz s --seeds 4"))
+            self.assertTrue(self.orrery(1, replay[1]).startswith("failed: the limit on w.latency.mean is missed"))
+
+    def test_recheck_does_not_pass_while_the_original_misses_a_pooled_limit(self):
+        self.save_failure("bug", "saved.json")
+        saved = self.root / "saved.json"
+        saved.write_text(saved.read_text().replace(BUG, NO_BUG))
+        fixed = {**buggy("bug"), "check": [{"id": "bug", "never": NO_BUG}]}
+        self.limit("bug", {"w.latency.mean": "< 1s"}, **fixed)
+        self.orrery(0, "recheck saved.json --seeds 8")
+        self.limit("bug", {"w.latency.mean": "< 1us"}, **fixed)
+        self.assertRegex(self.orrery(4, "recheck saved.json --seeds 8"),
+                         r"misses its limit on w.latency.mean: expected < 1us, got \S+ over 8 seeds")
+
+    def test_a_count_holds_for_each_seed_unless_it_is_a_total_over_runs(self):
+        for status, test, state in ((0, "1..10", "met"), (1, "> 10", "missed")):  # a seed has fewer than 10 requests
+            self.limit("few", {"w.latency.count": test})
+            whole = self.results(status, "fuzz s --seeds 4")["s/few.json"]
+            self.assertEqual(whole["limits"][0]["state"], state)
+            for shard in "12":
+                self.orrery(status, f"fuzz s --seeds 4 --shard {shard}/2 --out {state}{shard}")
+            merged = self.results(status, f"merge {state}1/report.json {state}2/report.json")["s/few.json"]
+            self.assertEqual(merged["limits"], whole["limits"])
+        self.limit("few", {"w.latency.count": "> 10"}, runs=3)
+        report = self.orrery(4, "fuzz s --seeds 4")
+        self.assertIn('remove "runs" and write the limit for one run', report)
+        self.assertNotIn("replay", report)
+
+    def test_a_saved_seed_has_no_limit_on_a_total_over_runs(self):
+        self.limit("slow", {"w.latency.count": "> 10", "w.latency.max": "< 1us"}, runs=3)
+        self.save_miss("slow", "saved.json")
+        self.assertEqual(json.loads((self.root / "saved.json").read_text())["expect"],
+                         {"stats": {"w.latency.max": "< 1us"}})
+
+    def test_a_ratio_is_pooled_unless_rounding_could_decide_it(self):
+        network = {"latency": "2ms..3ms"}
+        for status, test in ((0, "< 100"), (1, "> 100")):
+            self.limit("ratio", {"w.latency.p99_over_p50": test}, network=network)
+            actual = self.results(status, "fuzz s --seeds 4")["s/ratio.json"]["limits"][0]["actual"]
+        self.limit("ratio", {"w.latency.p99_over_p50": f"<= {actual}"}, network=network)
+        self.assertIn("too close to its limit", self.orrery(4, "fuzz s --seeds 4"))
+
+    def test_a_known_miss_excuses_no_other_limit_and_no_other_file(self):
+        known = {"w.latency.max": "< 1us"}
+        self.limit("a", known)
+        self.save_miss("a", "s/known/a.json")
+
+        def groups(status):
+            report = json.loads(self.orrery(status, "fuzz s --seeds 4 --known s/known --json"))
+            return sorted((report["results"][each["scenario"]]["file"], each["known"]) for each in report["groups"])
+
+        self.assertEqual(groups(0), [("s/a.json", True)])
+        self.limit("b", known)
+        self.assertEqual(groups(1), [("s/a.json", True), ("s/b.json", False)])
+        (self.root / "s/b.json").unlink()
+        self.limit("a", {**known, "w.latency.min": "> 1s"})
+        self.assertEqual(groups(1), [("s/a.json", False)])
 
     def test_a_scenario_that_cannot_run_is_a_doubt(self):
         self.write("good")

@@ -482,7 +482,7 @@ class PooledLimits(ScenarioTest):
         self.assertAlmostEqual(stats["service.failed.mean_ppm"], 10**6 * fraction, delta=1)
 
     def test_what_a_campaign_cannot_pool_is_a_doubt(self):
-        stats = {"raft.leaderless.count": 6, "service.latency.p99_over_p50": "> 1"}
+        stats = {"raft.leaderless.count": 6, "service.latency.mean": {"published": "1s", "ci": 0.9, "source": "a"}}
         result, = self.results("fuzz", self.limited(stats), "--seeds", "2", statuses=(4,))
         self.assertEqual({doubt["id"] for doubt in result["doubts"]}, {f"limit:{name}" for name in stats})
 
