@@ -79,18 +79,14 @@ bool passes_value(const PathValue& value, std::string_view text, std::string_vie
 /// Of an operation: how it ends is not known yet.
 bool is_open(std::string_view actual) { return actual == "open" || actual == "not invoked"; }
 
-}  // namespace
-
+/// A test on how an operation ended: `ok 1`, `fail | unknown`; a bare outcome allows any result.
 bool passes_outcome(std::string_view actual, std::string_view test) {
-  while (!test.empty()) {
-    const auto bar = test.find('|');
-    const std::string_view one = trimmed(test.substr(0, bar));
-    if (actual == one || actual.substr(0, actual.find(' ')) == one) return true;
-    if (bar == std::string_view::npos) break;
-    test.remove_prefix(bar + 1);
-  }
-  return false;
+  return std::ranges::any_of(parts_of(test, '|'), [&](std::string_view one) {
+    return actual == trimmed(one) || actual.substr(0, actual.find(' ')) == trimmed(one);
+  });
 }
+
+}  // namespace
 
 std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunResult& result, const Evaluator& at_end) {
   const Expectation& expect = plan.expect;

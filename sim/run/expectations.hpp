@@ -1,8 +1,6 @@
 // Expectations: whether a run ended as its scenario said it would.
 #pragma once
 
-#include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/plan/plan.hpp"
@@ -15,8 +13,5 @@ namespace orrery::sim {
 /// has no more than this one, and never had.
 [[nodiscard]] std::vector<ExpectationReport> judge_expectations(const Plan& plan, const RunResult& result,
                                                                 const Evaluator& at_end);
-
-/// A test on how an operation ended: `ok 1`, `fail | unknown`; a bare outcome allows any result.
-[[nodiscard]] bool passes_outcome(std::string_view actual, std::string_view test);
 
 }  // namespace orrery::sim

@@ -29,52 +29,35 @@ std::string_view remedy_for(const ServiceReport& service) {
   return R"(let the load go on after the faults, with a "recovery" period that is longer than the time limit)";
 }
 
-class ServiceObligations {
- public:
-  explicit ServiceObligations(ObligationCollector& run) : run_(run) {}
+bool shows_one_run(const ObligationCollector& run) { return !run.plan.steps.empty() || run.plan.is_minimized; }
 
-  void list(const ServiceReport& service) {
-    const auto found =
-        std::ranges::find(run_.result.claims, service.property, [](const ClaimReport& each) { return each.info.name; });
-    if (is_damaged(service) && !shows_one_run()) raise_doubt(service);
-    if (found != run_.result.claims.end()) list_property(service, *found);
-  }
+void raise_service_doubt(ObligationCollector& run, const ServiceReport& service) {
+  const std::string& figures = service.recovery.figures;
+  if (service.suspicion != nullptr)
+    run.list.raise(*service.suspicion, figures);
+  else
+    run.list.raise(doubts::liveness, "clients may not be served again: " + figures, remedy_for(service));
+}
 
- private:
-  [[nodiscard]] bool shows_one_run() const { return !plan_.steps.empty() || plan_.is_minimized; }
-
-  void raise_doubt(const ServiceReport& service) {
-    const std::string& figures = service.recovery.figures;
-    if (service.suspicion != nullptr)
-      run_.list.raise(*service.suspicion, figures);
-    else
-      run_.list.raise(doubts::liveness, "clients may not be served again: " + figures, remedy_for(service));
-  }
-
-  void list_property(const ServiceReport& service, ClaimReport& property) {
-    if (service.has_own_condition && (service.requests == 0 || !property.holds)) return;
-    if (!service.has_own_condition) property.checks = service.requests;
-    const State state = service.recovery.state;
-    const bool is_unharmed = state == State::too_few_samples && !driver_of(run_.world).recovery().have_faults_begun();
-    std::string id = obligation_id(topics::property, service.property);
-    if (service.requests > 0 && (state == State::recovered || is_unharmed))
-      return run_.list.waive(std::move(id), 1, "");
-    property.holds = property.came_true = false;
-    property.excused = true;
-    if (service.requests == 0 || run_.world.quiet_since() > run_.world.now()) return;
-    std::string reason = fmt::format("the run does not show that clients are served again ({}): {}", service.property,
-                                     service.recovery.figures);
-    const bool is_scripted =
-        plan_.streams.empty() && !plan_.scripts.empty() && !contains(plan_.named_claims, service.property);
-    // The doubt about the damage stands for the property, also where the scenario has dismissed it.
-    if (shows_one_run() || is_scripted || is_damaged(service))
-      return run_.list.waive(std::move(id), 0, std::move(reason));
-    run_.list.count(std::move(id), 0, doubts::never_came_true, std::move(reason), remedy_for(service));
-  }
-
-  ObligationCollector& run_;
-  const Plan& plan_ = run_.plan;
-};
+void list_service_property(ObligationCollector& run, const ServiceReport& service, ClaimReport& property) {
+  if (service.has_own_condition && (service.requests == 0 || !property.holds)) return;
+  if (!service.has_own_condition) property.checks = service.requests;
+  const State state = service.recovery.state;
+  const bool is_unharmed = state == State::too_few_samples && !driver_of(run.world).recovery().have_faults_begun();
+  std::string id = obligation_id(topics::property, service.property);
+  if (service.requests > 0 && (state == State::recovered || is_unharmed)) return run.list.waive(std::move(id), 1, "");
+  property.holds = property.came_true = false;
+  property.excused = true;
+  if (service.requests == 0 || run.world.quiet_since() > run.world.now()) return;
+  std::string reason = fmt::format("the run does not show that clients are served again ({}): {}", service.property,
+                                   service.recovery.figures);
+  const bool is_scripted =
+      run.plan.streams.empty() && !run.plan.scripts.empty() && !contains(run.plan.named_claims, service.property);
+  // The doubt about the damage stands for the property, also where the scenario has dismissed it.
+  if (shows_one_run(run) || is_scripted || is_damaged(service))
+    return run.list.waive(std::move(id), 0, std::move(reason));
+  run.list.count(std::move(id), 0, doubts::never_came_true, std::move(reason), remedy_for(service));
+}
 
 }  // namespace
 
@@ -84,7 +67,10 @@ void list_service_obligations(ObligationCollector& run) {
     if (service.recovery.state == State::recovered && watch.have_faults_begun())
       if (const auto backlog = growing_backlog(run.world, service.property))
         service.recovery = {State::fails_anyway, *backlog};  // as for any overload, another seed may show recovery
-    ServiceObligations(run).list(service);
+    const auto found =
+        std::ranges::find(run.result.claims, service.property, [](const ClaimReport& each) { return each.info.name; });
+    if (is_damaged(service) && !shows_one_run(run)) raise_service_doubt(run, service);
+    if (found != run.result.claims.end()) list_service_property(run, service, *found);
   }
 }
 

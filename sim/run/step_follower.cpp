@@ -184,7 +184,8 @@ StepFollower::Progress StepFollower::perform(World& world, Duration end) {
     case Step::Kind::fire:
     case Step::Kind::persist:
       if (chosen_.empty()) return Progress::done;
-      take_chosen(world);
+      world.step(chosen_.back());
+      chosen_.pop_back();
       return Progress::event;
     case Step::Kind::settle:
       return perform_settle(world);
@@ -232,12 +233,6 @@ void StepFollower::choose(const World& world) {
     if (chosen_.empty()) fail(world, "its selector matches no node");
   }
   std::reverse(chosen_.begin(), chosen_.end());
-}
-
-void StepFollower::take_chosen(World& world) {
-  const EventId event = chosen_.back();
-  chosen_.pop_back();
-  world.step(event);
 }
 
 StepFollower::Progress StepFollower::perform_settle(World& world) {

@@ -45,7 +45,6 @@ class StepFollower {
   Progress perform_settle(World& world);
   Progress check_action(const World& world);
   void choose(const World& world);
-  void take_chosen(World& world);
   bool take_due_fault(World& world);
   Progress fail(const World& world, const std::string& why);
 
