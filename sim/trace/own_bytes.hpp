@@ -96,4 +96,18 @@ class ByteReader {
   std::string_view bytes_;
 };
 
+template <class Parts, class T>
+[[nodiscard]] std::string to_bytes(T value) {
+  std::string bytes;
+  ByteWriter<Parts>(bytes).put(value);
+  return bytes;
+}
+
+template <class Parts, class T>
+[[nodiscard]] T from_bytes(std::string_view bytes) {
+  T value;
+  ByteReader<Parts>(bytes).take(value);
+  return value;
+}
+
 }  // namespace orrery::trace

@@ -2,18 +2,18 @@
 #include "tools/engine/explore/exploration.hpp"
 
 #include <algorithm>
-#include <cstring>
 #include <deque>
 #include <filesystem>
 #include <map>
-#include <numeric>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "sim/explore/expander.hpp"
 #include "sim/explore/walks.hpp"
+#include "sim/trace/own_bytes.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/version.hpp"
 #include "tools/engine/executor/supervised_search.hpp"
@@ -34,22 +34,18 @@ using End = Exploration::End;
 /// The code under test has killed a worker. Only a search in one process can tell in which run.
 struct WorkerDeath {};
 
-template <class T>
-std::string_view view_of_list(const std::vector<T>& list) {
-  return list.empty() ? std::string_view("")
-                      : std::string_view(reinterpret_cast<const char*>(list.data()), list.size() * sizeof(T));
-}
-template <class T>
-std::vector<T> list_of_bytes(std::string_view bytes) {
-  std::vector<T> list(bytes.size() / sizeof(T));
-  if (!list.empty()) std::memcpy(list.data(), bytes.data(), list.size() * sizeof(T));
-  return list;
-}
+/// For trace::to_bytes().
+struct ExpansionParts {
+  static auto of(Expansion& x) {
+    auto& [successors, left_out, events, checkers] = x;
+    return std::tie(successors, left_out, events, checkers);
+  }
+};
 
 /// A pool whose results are taken in the order of the jobs.
 class InOrderPool {
  public:
-  InOrderPool(unsigned processes, WorkerPool::Work work) : pool_(limits_for(processes), std::move(work)) {}
+  InOrderPool(const WorkerLimits& limits, WorkerPool::Work work) : pool_(limits, std::move(work)) {}
 
   void submit(std::string job) { pool_.submit(std::move(job)); }
   /// REQUIRES: a job is outstanding.
@@ -66,12 +62,6 @@ class InOrderPool {
   }
 
  private:
-  static WorkerLimits limits_for(unsigned processes) {
-    WorkerLimits limits{event_limits()};
-    limits.workers = processes;
-    return limits;
-  }
-
   WorkerPool pool_;
   std::map<std::uint64_t, std::string> answers_;
   std::uint64_t oldest_ = 0;
@@ -86,38 +76,28 @@ class ExpansionJobs {
   ExpansionJobs(explore::Expander& expander, const SearchLimits& limits) : expander_(expander) {
     if (limits.jobs == 1) return;
     shared_.emplace(shared_bytes(limits));
-    pool_.emplace(limits.jobs, [&expander, &shared = *shared_](std::string_view paths) {
+    WorkerLimits workers{event_limits()};
+    workers.workers = limits.jobs;
+    pool_.emplace(workers, [&expander, &shared = *shared_](std::string_view paths) {
       expander.share_through(shared);
-      const Expansion expansion = expander.expand(list_of_bytes<std::uint32_t>(paths));
-      std::string answer(view_of_list(std::vector{Totals{expansion.left_out, expansion.events, expansion.checkers}}));
-      return std::move(answer.append(view_of_list(expansion.successors)));
+      return trace::to_bytes<ExpansionParts>(
+          expander.expand(trace::from_bytes<ExpansionParts, std::vector<std::uint32_t>>(paths)));
     });
   }
 
   [[nodiscard]] std::size_t out() const { return jobs_.size(); }
   void hand_out(Job job) {
-    if (pool_) pool_->submit(std::string(view_of_list(job.paths)));
+    if (pool_) pool_->submit(trace::to_bytes<ExpansionParts>(job.paths));
     jobs_.push_back(std::move(job));
   }
   /// REQUIRES: out() > 0.
   void bring_oldest_to(explore::Search& search) {
-    search.take(jobs_.front(), pool_ ? expansion_of(pool_->oldest_answer()) : expander_.expand(jobs_.front().paths));
+    search.take(jobs_.front(), pool_ ? trace::from_bytes<ExpansionParts, Expansion>(pool_->oldest_answer())
+                                     : expander_.expand(jobs_.front().paths));
     jobs_.pop_front();
   }
 
  private:
-  struct Totals {
-    std::uint64_t left_out;
-    std::uint64_t events;
-    explore::CheckerUse checkers;
-  };
-
-  [[nodiscard]] static Expansion expansion_of(std::string_view answer) {
-    const Totals totals = list_of_bytes<Totals>(answer.substr(0, sizeof(Totals))).front();
-    return {list_of_bytes<explore::Successor>(answer.substr(sizeof(Totals))), totals.left_out, totals.events,
-            totals.checkers};
-  }
-
   explore::Expander& expander_;
   std::optional<SharedMoves> shared_;
   std::optional<InOrderPool> pool_;

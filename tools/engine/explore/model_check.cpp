@@ -86,20 +86,19 @@ std::vector<std::string> properties_of(const SearchStart& start, bool judged) {
 }
 
 SearchScope scope_of(const SearchStart& start, const SearchLimits& limits, const Exploration& exploration) {
-  const explore::StateEquivalence& equivalence = start.equivalence;
   SearchScope scope{.seed = start.plan.seed,
                     .start = start.world.now(),
                     .order = limits.order,
                     .depth = limits.depth,
                     .size = size_text(start.world, start.budget),
                     .terms = start.budget.terms,
+                    .budget = start.budget.most,
                     .instant_disks = start.budget.instant_disks,
                     .checked = properties_of(start, true),
                     .unchecked = properties_of(start, false),
-                    .merging = {equivalence.timeless, equivalence.exchanged, equivalence.spent, equivalence.remembered,
-                                equivalence.recalls, exploration.ignored_order}};
-  for (std::size_t i = 0; i < explore::cost_count; ++i)
-    scope.budget.at(i) = start.budget.most.of(static_cast<explore::Cost>(i));
+                    .merging = start.equivalence};
+  scope.merging.facts = nullptr;  // it is valid only in this process
+  scope.merging.ignores_order = exploration.ignored_order;
   for (std::size_t i = 0; i < start.operations.size(); ++i)
     scope.operations.emplace_back(start.world.name(start.budget.asks[i].client), start.operations[i]);
   return scope;
@@ -176,16 +175,8 @@ ModelCheck model_check_supervised(const ModelCheckRequest& request) {
   ProcessLimits limits = event_limits();
   limits.forwards_signals = true;
   limits.on_output = request.on_output;
-  const auto search = [&] {
-    ModelCheck own = model_check_here(request);
-    std::string bytes;
-    trace::ByteWriter<ModelCheckParts>(bytes).put(own);
-    return bytes;
-  };
-  const std::string bytes = supervised_search(search, limits);
-  ModelCheck result;
-  trace::ByteReader<ModelCheckParts>(bytes).take(result);
-  return result;
+  const auto search = [&] { return trace::to_bytes<ModelCheckParts>(model_check_here(request)); };
+  return trace::from_bytes<ModelCheckParts, ModelCheck>(supervised_search(search, limits));
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 // crash or hang. `orrery explore` and orrery::Test both call this.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -45,21 +44,13 @@ struct SearchScope {
   std::uint32_t depth = 0;
   std::string size{};  ///< the nodes and the budget, in words
   std::uint64_t terms = 0;
-  std::array<std::uint64_t, explore::cost_count> budget{};
+  explore::Costs budget{};
   bool instant_disks = false;
   std::vector<std::pair<std::string, std::string>> operations{};  ///< each client and what it may ask
   std::vector<std::string> checked{};                             ///< properties
   std::vector<std::string> unchecked{};
 
-  /// Which states count as one: see explore::StateEquivalence.
-  struct Merging {
-    bool timeless = false;
-    std::uint32_t exchanged = 0;
-    bool spent = false;
-    bool remembered = false;
-    bool recalls = false;
-    bool orders = false;
-  } merging{};
+  explore::StateEquivalence merging{};  ///< which states count as one
 };
 
 /// The searches from rare points.

@@ -69,8 +69,7 @@ ClientAsk read_asked(const sim::Plan& plan, std::string_view text) {
     asked.client = asked.words.substr(0, colon);
     asked.words = std::string(sim::trimmed(std::string_view(asked.words).substr(colon + 1)));
   }
-  std::vector<std::string_view> words = sim::parts_of(asked.words, ' ');
-  std::erase(words, std::string_view());
+  const std::vector<std::string_view> words = sim::words_in(asked.words);
   std::vector<std::string> names;
   for (const OperationSpec& operation : plan.system->operations) {
     names.push_back(operation.name);
@@ -101,8 +100,7 @@ std::vector<ClientAsk> operations_of(const sim::Plan& plan, const Json& budget, 
 /// The plan with one step per operation after the freeze. These steps only create the clients, and never run.
 sim::Plan plan_asking(const System& system, Json document, const std::vector<ClientAsk>& asked) {
   for (const ClientAsk& each : asked) document["steps"].push_back({{"op", each.words}, {"client", each.client}});
-  const System* const only = &system;
-  return scenario::load("the explored scenario", formatted("explored", document.dump()), std::span(&only, 1)).front();
+  return scenario::load("the explored scenario", formatted("explored", document.dump()), std::array{&system}).front();
 }
 
 /// Whether `item` of "check" is an invariant that means the same in `document`, which has no faults and no workload.

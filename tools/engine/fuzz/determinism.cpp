@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/language/words.hpp"
 #include "sim/scenario/error.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/executor/executor.hpp"
@@ -86,10 +87,9 @@ std::optional<diagrams::Difference> parting(const scenario::Scenario& scenario, 
 }
 
 /// Strips indices, so that `sent[2].to` and `sent[3].to` count as one field.
-std::string without_numbers(const std::string& field) {
-  std::string text;
-  std::copy_if(field.begin(), field.end(), std::back_inserter(text), [](char c) { return c < '0' || c > '9'; });
-  return text;
+std::string without_numbers(std::string field) {
+  std::erase_if(field, sim::is_digit);
+  return field;
 }
 
 /// Describes a difference as a failure without a property name.
@@ -142,10 +142,6 @@ campaign::Failure as_nondeterminism(const scenario::Scenario& scenario, const ca
                                  group.failure.claim.empty() ? "passed" : "violated " + group.failure.claim, how, where,
                                  scenario.system->runs_programs ? causes_in_binaries : causes_of_nondeterminism);
   return failure;
-}
-
-void fail_passing_seed(const Group& run, campaign::Failure failure, campaign::Report& report) {
-  report.add_failure({.scenario = run.scenario, .seed = run.seed, .failure = std::move(failure)});
 }
 
 /// The earlier report's result for a group's representative seed, or null.
@@ -204,7 +200,7 @@ void check_determinism(const std::vector<scenario::Scenario>& scenarios, const c
   if (before == nullptr) return;
   for (const auto& [id, group] : before->groups)  // the journal has these seeds as passes
     if (group.failure.claim == campaign::nondeterminism && verdict_of(&report, group) == nullptr)
-      fail_passing_seed(group, group.failure, report);
+      report.add_failure({.scenario = group.scenario, .seed = group.seed, .failure = group.failure});
 }
 
 void PassingSample::offer(const campaign::SeedRecord& record) {
@@ -234,7 +230,8 @@ void PassingSample::check(const std::vector<scenario::Scenario>& scenarios, cons
     };
     for (const auto& [i, answer] : run_in_fresh_processes(limits, runs.size(), repeat)) {
       if (difference_in(answer).empty()) continue;
-      fail_passing_seed(runs[i], as_nondeterminism(scenario, limits, runs[i], difference_in(answer)), report);
+      const campaign::Failure failure = as_nondeterminism(scenario, limits, runs[i], difference_in(answer));
+      report.add_failure({.scenario = index, .seed = runs[i].seed, .failure = failure});
       break;
     }
   }

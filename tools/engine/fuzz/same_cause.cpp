@@ -79,13 +79,6 @@ std::vector<sim::Attempt> attempts_of(const Report& report, const Group& group) 
 /// For each rerun of a group, the failures that followed the first one.
 using Followed = std::vector<std::vector<Failure>>;
 
-std::string followed_text(const scenario::Scenario& scenario, const CampaignLimits& limits,
-                          const std::vector<sim::Attempt>& attempts) {
-  Json runs = Json::array();
-  for (const sim::Attempt& attempt : attempts) runs.push_back(followers(scenario, limits, attempt));
-  return trace::line_of(runs);
-}
-
 Followed read_followed(const std::string& text) {
   Followed runs;
   for (const Json& run : scenario::parse_json(text)) {
@@ -146,7 +139,10 @@ void join_same_cause(const std::vector<scenario::Scenario>& scenarios, const Cam
   own.fresh = true;
   tools::WorkerPool pool(own, [&](std::string_view id) {
     const Group& group = report.groups.at(std::string(id));
-    return followed_text(scenarios[group.scenario], limits, attempts_of(report, group));
+    Json runs = Json::array();
+    for (const sim::Attempt& attempt : attempts_of(report, group))
+      runs.push_back(followers(scenarios[group.scenario], limits, attempt));
+    return trace::line_of(runs);
   });
   for (const std::string& id : ids) pool.submit(id);
   std::map<std::string, Followed> followed;

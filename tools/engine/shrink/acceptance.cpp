@@ -89,11 +89,9 @@ std::uint32_t fewest_servers(const Recorded& original) {
 
 }  // namespace
 
-sim::Plan plan_with_seed(const System& system, const Json& file, std::uint64_t seed) {
-  Json own = file;
-  own["seed"] = seed;
-  const System* const systems = &system;
-  return scenario::load("small.json", own.dump(), std::span(&systems, 1)).front();
+sim::Plan plan_with_seed(const System& system, Json file, std::uint64_t seed) {
+  file["seed"] = seed;
+  return scenario::load("small.json", file.dump(), std::array{&system}).front();
 }
 
 Json without_mutants(Json file) {

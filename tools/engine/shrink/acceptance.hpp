@@ -23,7 +23,7 @@ namespace orrery::tools {
 [[nodiscard]] Json without_mutants(Json file);
 
 /// The file's plan for this seed, which may also determine clocks and sizes. Throws BadScenario and OptionError.
-[[nodiscard]] sim::Plan plan_with_seed(const System& system, const Json& file, std::uint64_t seed);
+[[nodiscard]] sim::Plan plan_with_seed(const System& system, Json file, std::uint64_t seed);
 
 class Acceptance {
  public:

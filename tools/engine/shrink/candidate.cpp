@@ -54,13 +54,9 @@ Json json_of(const std::optional<Candidate>& candidate) {
 
 std::optional<Candidate> read_candidate(Json json) {
   if (json.is_null()) return std::nullopt;
-  const auto number = [&](std::size_t i) { return json.at(i).get<std::uint64_t>(); };
   const auto time = [&](std::size_t i) { return Duration(json.at(i).get<std::int64_t>()); };
-  Fell fell{{number(2), number(3)},
-            time(4),
-            time(5),
-            {json.at(7).get<std::string>(), json.at(8).get<std::string>(), json.at(9).get<std::vector<std::string>>()}};
-  return Candidate{std::move(json.at(0)), number(1), std::move(fell), json.at(6).get<bool>()};
+  Fell fell{{json.at(2), json.at(3)}, time(4), time(5), {json.at(7), json.at(8), json.at(9)}};
+  return Candidate{std::move(json.at(0)), json.at(1), std::move(fell), json.at(6)};
 }
 
 bool is_quiet(const Json& file) { return file.value("randomness", "") == "quiet"; }

@@ -89,12 +89,10 @@ void Draft::keep_claims(const Json& original, const sim::Plan& plan, const std::
     if (skips_history && item == linearizable_claim.name) continue;
     const bool own = item.is_object() && !item.contains("property");
     if (own && item.value("id", "") != violated) continue;
-    if (item.is_object() && !own && item["property"] != violated) {
-      const auto& bundles = plan.system->bundles;
-      const auto bundle =
-          std::ranges::find_if(bundles, [&](const BundleSpec& each) { return item["property"] == each.name; });
-      if (bundle == bundles.end()) continue;
-    }
+    const auto is_named = [&](const BundleSpec& each) { return item["property"] == each.name; };
+    if (item.is_object() && !own && item["property"] != violated &&
+        std::ranges::none_of(plan.system->bundles, is_named))
+      continue;
     check.push_back(item);
   }
   if (!check.empty()) kept_["check"] = std::move(check);
@@ -186,9 +184,7 @@ std::vector<std::string> Draft::counts() const {
 }
 
 void Draft::lower(const std::string& count) {
-  const auto option =
-      std::ranges::find_if(system_->options, [&](const OptionSpec& each) { return each.name == count; });
-  kept_["system"][count] = option->min;
+  kept_["system"][count] = std::ranges::find(system_->options, count, &OptionSpec::name)->min;
 }
 
 std::vector<std::string> Draft::removable() const {

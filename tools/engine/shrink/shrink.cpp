@@ -29,10 +29,10 @@ namespace {
 
 /// Visits the members in a fixed order, in which the minimizing process sends them to its parent.
 void visit_shrunk(Shrunk& shrunk, const auto& visit) {
-  auto& [outcome, why, claim, crash, text, seed, before, after, has_steps, nodes, depends, rare, without_mutants,
+  auto& [outcome, why, claim, crash, text, seed, before, after, has_steps, nodes, depends, without_mutants,
          fewer_faults, changed_options, minimal, timed_out, tries] = shrunk;
   visit(outcome, why, claim, crash, text, seed, before.actions, before.events, after.actions, after.events, has_steps,
-        nodes, depends, rare, without_mutants, fewer_faults, changed_options, minimal, timed_out, tries);
+        nodes, depends, without_mutants, fewer_faults, changed_options, minimal, timed_out, tries);
 }
 
 std::string encode_shrunk(Shrunk shrunk) {
@@ -175,7 +175,6 @@ void minimize_options(BestOfSeeds& best, const Acceptance& acceptance) {
 
 void describe_seeds(const Candidate& candidate, Shrunk& report) {
   const Candidate::Seeds& others = candidate.others;
-  report.rare = candidate.is_rare();
   if (others.failing_without_mutants > 0)
     report.without_mutants =
         fmt::format("{} of {} seeds fail in the same way", others.failing_without_mutants, others.tried);

@@ -74,7 +74,6 @@ struct Shrunk {
   bool has_steps = false;   ///< the file is a list of steps
   std::uint32_t nodes = 0;  ///< in the file, including clients
   std::string depends;      ///< what the failure still depends on; empty: it fails under any seed
-  bool rare = false;        ///< it fails under few other seeds
   /// If the run has mutants and also fails without them, a description of that. Otherwise empty.
   std::string without_mutants;
   /// If fewer faults also make unmodified binaries fail, but in a run that is larger than the input: those faults.

@@ -2,7 +2,6 @@
 // times. Then members of the file are removed one by one, as long as some seed still fails in the same way.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -115,9 +114,7 @@ std::uint64_t rate_per_second(const Json& workload) {
   const Json rate = workload.value("rate", Json());
   if (!rate.is_string()) return 0;
   const std::string text = rate.get<std::string>();
-  std::uint64_t number = 0;
-  const char* const end = std::from_chars(text.data(), text.data() + text.size(), number).ptr;
-  return std::string_view(end) == "/s" ? number : 0;
+  return text.ends_with("/s") ? sim::number_in<std::uint64_t>(text.substr(0, text.size() - 2)).value_or(0) : 0;
 }
 
 /// Shortens the idle time before each entry, and moves the later entries with it.

@@ -61,10 +61,9 @@ void SignatureObserver::on_event(const sim::World&, const sim::Event& event) {
   if (at_the_end_) return;
   event_ = words_of(event);
   mark_ = how_it_came(event);
-  node_ = event.kind == EventKind::fault ? no_node : event.node;
-  const bool at_node = node_ != no_node && node_.value < places_.size();
-  before_ = at_node ? places_[node_.value].role : "";
-  came_ = at_node ? places_[node_.value].came : "";
+  const bool at_node = event.kind != EventKind::fault && event.node != no_node && event.node.value < places_.size();
+  before_ = at_node ? places_[event.node.value].role : "";
+  came_ = at_node ? places_[event.node.value].came : "";
 }
 
 void SignatureObserver::on_face(const sim::World& world, NodeId node) {

@@ -66,7 +66,6 @@ class SignatureObserver final : public sim::Observer {
   std::string_view mark_;                                      // " (copy)", " (late)" or empty
   std::string before_;                                         // the node's role before the event
   std::string came_;                                           // and how it acquired that role
-  NodeId node_ = no_node;
   bool at_the_end_ = false;
 };
 

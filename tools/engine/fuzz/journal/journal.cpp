@@ -46,16 +46,8 @@ std::string line_of(std::chrono::milliseconds spent) {
 
 JournalHead read_head(const Json& json) {
   if (json.at("schema").get<std::string>() != journal_schema) throw std::out_of_range("the schema differs");
-  return {json.at("build").get<std::string>(),
-          json.at("targets").get<std::vector<std::string>>(),
-          json.at("overrides").get<std::vector<std::string>>(),
-          json.at("strategy").get<std::string>(),
-          json.at("seeds").get<std::string>(),
-          json.at("shard").get<std::string>(),
-          json.at("scenarios").get<std::string>(),
-          json.at("limits").get<std::vector<std::string>>(),
-          json.at("program").get<std::string>(),
-          json.at("settings").get<std::vector<std::string>>()};
+  return {json.at("build"), json.at("targets"),   json.at("overrides"), json.at("strategy"), json.at("seeds"),
+          json.at("shard"), json.at("scenarios"), json.at("limits"),    json.at("program"),  json.at("settings")};
 }
 
 [[noreturn]] void no_journal(const std::filesystem::path& path, std::string_view why) {

@@ -20,9 +20,7 @@ std::uint64_t number_of_names(std::vector<Names>& known, Names names, const char
   const auto found = std::ranges::find(known, names);
   const auto number = static_cast<std::uint64_t>(found - known.begin());
   if (found != known.end()) return number;
-  Json list = Json::array();
-  for (const auto& [name, about] : names) list.push_back(Json::array({name, about}));
-  lines += trace::line_of(Json{{what, std::move(list)}}) + '\n';
+  lines += trace::line_of(Json{{what, names}}) + '\n';
   known.push_back(std::move(names));
   return number;
 }
@@ -88,9 +86,7 @@ bool RecordPacker::learn(const Json& line) {
   }
   const auto faults = line.find("faults");
   if (faults == line.end()) return false;
-  FaultNames names;
-  for (const Json& each : *faults) names.emplace_back(each.at(0).get<std::string>(), each.at(1).get<bool>());
-  faults_.push_back(std::move(names));
+  faults_.push_back(faults->get<FaultNames>());
   return true;
 }
 
