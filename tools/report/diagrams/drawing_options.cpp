@@ -1,7 +1,6 @@
 // Each option is one row: its name, its words and what they set. The command line and the key `draw` of scenarios share
 // the rows.
 #include <cstdint>
-#include <functional>
 #include <utility>
 
 #include <fmt/format.h>
@@ -22,9 +21,6 @@
 namespace orrery::tools {
 namespace {
 
-using diagrams::PageSize;
-using diagrams::ThemeName;
-using diagrams::TimeMode;
 using diagrams::ViewOptions;
 using scenario::JsonValue;
 
@@ -33,18 +29,16 @@ constexpr std::uint64_t kMost = 1'000'000'000;
 /// Where an option was given, for errors: `--from` or `crash.json: draw.from`.
 using OptionName = std::string;
 
-template <class Value>
-using OptionValues = std::vector<std::pair<std::string, Value>>;
-
-template <class Value>
-Value one_of(const OptionName& place, const std::string& word, const OptionValues<Value>& words) {
-  std::vector<std::string> names;
-  for (const auto& [name, value] : words) {
-    if (name == word) return value;
-    names.push_back(name);
-  }
+std::size_t position_among(const OptionName& place, const std::string& word, const std::vector<std::string>& names) {
+  if (const auto found = std::ranges::find(names, word); found != names.end())
+    return static_cast<std::size_t>(found - names.begin());
   throw BadInput(fmt::format("{}: expected one of {}, found \"{}\"{}", place, fmt::join(names, ", "), word,
                              did_you_mean(word, names)));
+}
+
+template <NamedEnum E>
+E enum_called(const OptionName& place, const std::string& word) {
+  return static_cast<E>(position_among(place, word, {value_names<E>().begin(), value_names<E>().end()}));
 }
 
 diagrams::TraceTime time_of(const OptionName& place, const std::string& text) {
@@ -64,9 +58,10 @@ std::uint64_t number_of(const OptionName& place, const std::string& text, std::u
 }  // namespace
 
 const diagrams::View* view_called(const OptionName& place, const std::string& name) {
-  OptionValues<const diagrams::View*> words;
-  for (const diagrams::View& view : diagrams::views()) words.emplace_back(view.name, &view);
-  return one_of(place, name, words);
+  std::vector<std::string> names;
+  names.reserve(diagrams::views().size());
+  for (const diagrams::View& view : diagrams::views()) names.emplace_back(view.name);
+  return &diagrams::views()[position_among(place, name, names)];
 }
 
 namespace {
@@ -79,30 +74,6 @@ struct Option {
   std::string about;
   void (*set)(Drawing& drawing, const OptionName& place, const std::string& word);
 };
-
-const OptionValues<ThemeName>& themes() {
-  static const OptionValues<ThemeName> words{
-      {"light", ThemeName::light}, {"dark", ThemeName::dark}, {"print", ThemeName::print}};
-  return words;
-}
-
-const OptionValues<PageSize>& sizes() {
-  static const OptionValues<PageSize> words{
-      {"a4", PageSize::a4}, {"slide", PageSize::slide}, {"column", PageSize::column}};
-  return words;
-}
-
-const OptionValues<TimeMode>& time_modes() {
-  static const OptionValues<TimeMode> words{
-      {"compressed", TimeMode::compressed}, {"linear", TimeMode::linear}, {"events", TimeMode::events}};
-  return words;
-}
-
-const OptionValues<diagrams::Direction>& time_directions() {
-  static const OptionValues<diagrams::Direction> words{{"down", diagrams::Direction::down},
-                                                       {"right", diagrams::Direction::right}};
-  return words;
-}
 
 /// Whether an option of a picture means something to the view.
 bool takes(const diagrams::View& view, const std::string& key) {
@@ -138,12 +109,12 @@ const std::vector<Option>& options() {
        "the scale of the time axis: with idle time removed, proportional to time, or with evenly spaced events "
        "(default: compressed)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.time = one_of(place, word, time_modes());
+         into.options.time = enum_called<diagrams::TimeMode>(place, word);
        }},
       {"direction", &DrawingWords::direction, "down|right",
        "the direction in which time runs in the view sequence (default: down)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.direction = one_of(place, word, time_directions());
+         into.options.direction = enum_called<diagrams::Direction>(place, word);
        }},
       {"event", &DrawingWords::event, "N", "the event that the diagram focuses on",
        [](Drawing& into, const OptionName& place, const std::string& word) {
@@ -172,21 +143,21 @@ const std::vector<Option>& options() {
        [](Drawing& into, const OptionName&, const std::string& word) { into.options.x = word; }},
       {"theme", &DrawingWords::theme, "light|dark|print", "the color theme (default: light)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.theme = one_of(place, word, themes());
+         into.options.theme = enum_called<diagrams::ThemeName>(place, word);
        }},
       {"size", &DrawingWords::size, "a4|slide|column", "the page size (default: a4)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.size = one_of(place, word, sizes());
+         into.options.size = enum_called<diagrams::PageSize>(place, word);
        }},
       {"footer", &DrawingWords::footer, "on|off", "show the file, seed and properties in the footer (default: on)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.footer = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
+         into.options.footer = position_among(place, word, {"on", "off"}) == 0;
        }},
       {"packets", &DrawingWords::packets, "on|off",
        "for unmodified binaries: draw every packet, including ACKs, handshakes and retransmissions, instead of the "
        "decoded requests (default: off)",
        [](Drawing& into, const OptionName& place, const std::string& word) {
-         into.options.packets = one_of(place, word, OptionValues<bool>{{"on", true}, {"off", false}});
+         into.options.packets = position_among(place, word, {"on", "off"}) == 0;
        }}};
   return all;
 }
@@ -240,14 +211,13 @@ void apply(const DrawingWords& words, const std::string& prefix, Drawing& into) 
     throw BadInput(fmt::format("{}variants: expected one or two, found {}", prefix, into.variants.size()));
 }
 
-/// Refuses what was given on the command line and means nothing to `what`.
-void refuse_unless(const DrawingWords& words, const std::string& what,
-                   const std::function<bool(const std::string& key)>& is_taken) {
-  const auto check = [&](const std::string& key, bool given) {
-    if (given && !is_taken(key)) throw BadInput(fmt::format("--{} does not apply to {}", key, what));
-  };
-  for (const Option& option : options()) check(option.key, !(words.*option.word).empty());
-  for (const ListOption& option : list_options()) check(option.key, !(words.*option.words).empty());
+std::vector<std::string> given_keys(const DrawingWords& words) {
+  std::vector<std::string> keys;
+  for (const Option& option : options())
+    if (!(words.*option.word).empty()) keys.emplace_back(option.key);
+  for (const ListOption& option : list_options())
+    if (!(words.*option.words).empty()) keys.emplace_back(option.key);
+  return keys;
 }
 
 /// The key `draw` of a scenario, in words.
@@ -256,22 +226,16 @@ DrawingWords words_of(const JsonValue& draw, const std::string& prefix) {
   std::vector<std::string> known{"note"};
   for (const Option& option : options()) known.emplace_back(option.key);
   for (const ListOption& option : list_options()) known.emplace_back(option.key);
-  const auto take = [&](const scenario::JsonMember& member) {
+  for (const scenario::JsonMember& member : draw.members) {
     const OptionName place = prefix + member.key;
-    if (member.key == "note" || member.value.is(JsonValue::Kind::null)) return;
+    if (member.key == "note" || member.value.is(JsonValue::Kind::null)) continue;
+    if (!sim::contains(known, member.key))
+      throw BadInput(fmt::format("{}: unknown diagram option{}", place, did_you_mean(member.key, known)));
     for (const Option& option : options())
-      if (member.key == option.key) {
-        words.*option.word = single_word(place, member.value);
-        return;
-      }
+      if (member.key == option.key) words.*option.word = single_word(place, member.value);
     for (const ListOption& option : list_options())
-      if (member.key == option.key) {
-        words.*option.words = listed_words(place, member.value);
-        return;
-      }
-    throw BadInput(fmt::format("{}: unknown diagram option{}", place, did_you_mean(member.key, known)));
-  };
-  for (const scenario::JsonMember& member : draw.members) take(member);
+      if (member.key == option.key) words.*option.words = listed_words(place, member.value);
+  }
   return words;
 }
 
@@ -312,16 +276,12 @@ void add_drawing(Arguments& command, DrawingWords& into) {
 Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words) {
   Drawing drawing{&diagrams::views().front(), {}};
   const JsonValue* draw = scenario == nullptr ? nullptr : scenario->document.root.find("draw");
-  if (draw != nullptr && is_about(*draw, words.view)) {
+  if (draw != nullptr) {
     const std::string prefix = scenario->file + ": draw.";
-    apply(words_of(*draw, prefix), prefix, drawing);
+    apply(is_about(*draw, words.view) ? words_of(*draw, prefix) : words_for_any_view(*draw, prefix), prefix, drawing);
     drop_absent_nodes(*scenario, drawing.options.nodes);
-  } else if (draw != nullptr) {
-    const std::string prefix = scenario->file + ": draw.";
-    apply(words_for_any_view(*draw, prefix), prefix, drawing);
+    if (const JsonValue* note = scenario::given(*draw, "note")) drawing.options.note = note->text;
   }
-  if (const JsonValue* note = draw == nullptr ? nullptr : scenario::given(*draw, "note"))
-    drawing.options.note = note->text;
   drawing.is_show_required = !words.show.empty();
   if (names_subject(words) && (drawing.is_show_required || !drawing.options.show.empty())) {
     drawing.options.show.clear();
@@ -351,17 +311,17 @@ void check_drawing(const DrawingWords& words) {
 }
 
 bool takes_all(const DrawingWords& words, const diagrams::View& view) {
-  const auto fits = [&](const Option& each) { return (words.*each.word).empty() || takes(view, each.key); };
-  const auto list_fits = [&](const ListOption& each) { return (words.*each.words).empty() || takes(view, each.key); };
-  return std::ranges::all_of(options(), fits) && std::ranges::all_of(list_options(), list_fits);
+  return std::ranges::all_of(given_keys(words), [&](const std::string& key) { return takes(view, key); });
 }
 
 void check_taken(const DrawingWords& words, const diagrams::View& view) {
-  refuse_unless(words, fmt::format("the view {}", view.name), [&](const std::string& key) { return takes(view, key); });
+  for (const std::string& key : given_keys(words))
+    if (!takes(view, key)) throw BadInput(fmt::format("--{} does not apply to the view {}", key, view.name));
 }
 
 void refuse_drawing(const DrawingWords& words, const std::string& what, std::string_view takes) {
-  refuse_unless(words, what, [&](const std::string& key) { return takes.contains(" " + key + " "); });
+  for (const std::string& key : given_keys(words))
+    if (!takes.contains(" " + key + " ")) throw BadInput(fmt::format("--{} does not apply to {}", key, what));
 }
 
 std::vector<std::string> curve_settings(const DrawingWords& words) {

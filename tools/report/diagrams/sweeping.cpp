@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 
 #include "sim/language/number_test.hpp"
+#include "sim/language/words.hpp"
 #include "sim/measure/statistic_names.hpp"
 #include "sim/measure/statistics.hpp"
 #include "sim/run/expected_statistics.hpp"
@@ -47,11 +48,6 @@ std::vector<std::string> swept_paths(const scenario::Scenario& scenario) {
   std::vector<std::string> paths;
   for (const auto& [path, value] : scenario.document.swept) paths.push_back(path);
   return paths;
-}
-
-std::string words_of_variant(std::string variant) {
-  std::replace(variant.begin(), variant.end(), '-', ' ');
-  return variant;
 }
 
 }  // namespace
@@ -114,7 +110,7 @@ SweepCollector::SweepCollector(const std::vector<scenario::Scenario>& scenarios,
     least = std::min<std::uint64_t>(least, each.plan.runs);
     diagrams::SweepResults::Point point;
     for (const auto& [path, value] : each.document.swept) point.values.push_back(value);
-    if (of_variants) point.values.push_back(words_of_variant(each.plan.variant));
+    if (of_variants) point.values.push_back(sim::replaced(each.plan.variant, "-", " "));
     results_.points.push_back(std::move(point));
     published_.emplace_back();
     for (const auto& statistic : each.plan.expect.statistics)

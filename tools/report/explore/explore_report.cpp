@@ -26,14 +26,14 @@ namespace {
 
 using Ending = Exploration::End;
 
-std::string merging_text(const SearchScope::Merging& merging) {
+std::string merging_text(const explore::StateEquivalence& merging) {
   std::vector<std::string_view> apart;
   if (merging.timeless) apart.emplace_back("in timing");
   if (merging.exchanged > 0) apart.emplace_back("in server names");
   if (merging.spent) apart.emplace_back("in messages that can no longer have an effect");
   if (!merging.remembered)
     return fmt::format("runs in which each node takes the same steps at the same times{}",
-                       merging.orders ? "" : ", unless a checker could tell them apart");
+                       merging.ignores_order ? "" : ", unless a checker could tell them apart");
   if (apart.empty()) return "identical states, including the checkers' state";
   return fmt::format("states that differ only {}", fmt::join(apart, ", "));
 }
@@ -66,7 +66,7 @@ void write_undecided(Console& console, const ModelCheck& result, const Tally& ta
   if (result.end == Ending::exhausted || result.end == Ending::unchecked) return;
   if (counts.checkers.any_opaque && result.scope.merging.recalls)
     console.out << "  a checker has no recall(), so a proof needs every order of the events that concern it\n";
-  if (result.scope.order == explore::Order::breadth && !result.scope.merging.orders)
+  if (result.scope.order == explore::Order::breadth && !result.scope.merging.ignores_order)
     console.out << fmt::format(
         "  no run of up to {} violates an invariant\n",
         counted(std::min<std::uint64_t>(explore::whole_depth(counts.levels, counts.waiting), result.scope.depth),
@@ -95,7 +95,7 @@ Json rare_searches_json(const ModelCheck& result, const RareSearches& rare) {
 Json budget_json(const SearchScope& scope) {
   Json budget{{"terms", scope.terms}};
   for (std::size_t i = 0; i < explore::cost_count; ++i)
-    budget[word_of(static_cast<explore::Cost>(i))] = scope.budget.at(i);
+    budget[word_of(static_cast<explore::Cost>(i))] = scope.budget.of(static_cast<explore::Cost>(i));
   budget["ops"] = Json::array();
   for (const auto& [client, operation] : scope.operations)
     budget["ops"].push_back(fmt::format("{}: {}", client, operation));
@@ -179,7 +179,7 @@ Json model_check_json(const ModelCheck& result) {
                     {"exchanged", scope.merging.exchanged},
                     {"spent", scope.merging.spent},
                     {"remembered", scope.merging.remembered},
-                    {"orders", scope.merging.orders}};
+                    {"orders", scope.merging.ignores_order}};
   json["sampled"] = {{"choices", counts.checkers.sampled.sites()},
                      {"timing", counts.checkers.sampled.timing},
                      {"walks", result.sampling_walks}};

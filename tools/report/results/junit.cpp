@@ -181,17 +181,9 @@ std::string class_of(const ScenarioTally& tally) {
   for (const std::string_view part : sim::parts_of(path, '/')) {
     if (part.empty() || part == "." || part == "..") continue;
     if (!name.empty()) name += '.';
-    for (const char c : part) name += c == '.' ? '_' : c;
+    name += sim::replaced(std::string(part), ".", "_");
   }
-  if (tally.variant.empty()) return name;
-  std::string variant = tally.variant;
-  std::ranges::replace(variant, '.', '_');
-  return name + "#" + variant;
-}
-
-/// What a sweep sets stands behind the name, as a test's parameters do.
-std::string case_name(const Case& one, const std::string& sweep) {
-  return sweep.empty() ? one.name : fmt::format("{} [{}]", one.name, sweep);
+  return tally.variant.empty() ? name : name + "#" + sim::replaced(tally.variant, ".", "_");
 }
 
 /// The scenario's fraction of the campaign's time. Seeds from before a resume are assumed to have taken as long as the
@@ -217,7 +209,7 @@ tools::JunitSuite suite_of(const Report& report, std::uint64_t scenario, std::si
   suite.cases.push_back(decided_case(counts));
   for (Case& each : suite.cases) {
     each.type = each.name;
-    each.name = case_name(each, tally.sweep);
+    if (!tally.sweep.empty()) each.name += fmt::format(" [{}]", tally.sweep);  // as a test's parameters
     each.message = each.message.substr(0, each.message.find('\n'));
     each.seconds = seconds / static_cast<double>(suite.cases.size());
   }

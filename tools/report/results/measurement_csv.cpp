@@ -23,9 +23,7 @@ std::string text_cell(std::string text) {
       !(is_number && text.front() == '-'))
     text.insert(0, "'");
   if (text.find_first_of("\",;\t\r\n") == std::string::npos) return text;
-  std::string quoted = "\"";
-  for (const char letter : text) quoted.append(letter == '"' ? 2 : 1, letter);
-  return quoted + '"';
+  return '"' + sim::replaced(std::move(text), "\"", "\"\"") + '"';
 }
 
 std::string figure_cell(std::optional<std::int64_t> figure, sim::Unit unit) {

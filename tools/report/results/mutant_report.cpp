@@ -3,6 +3,7 @@
 #include "tools/report/results/mutant_report.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ostream>
 
 #include <fmt/format.h>
@@ -17,11 +18,6 @@ std::string published_text(const PublishedEffort& published) {
   return published.who.empty() ? "" : fmt::format("{} {}", published.who, published.effort);
 }
 
-/// How many steps are left of it.
-std::string steps_text(const MutantScore& score) {
-  return !score.shrunk.empty() ? fmt::format("{}", score.steps) : "-";
-}
-
 /// A column of this width, and what is between it and the next; nothing for a column that is left out.
 std::string column(std::string_view text, std::size_t width) {
   return width == 0 ? "" : fmt::format("{:<{}}  ", text, width);
@@ -31,24 +27,21 @@ std::string column(std::string_view text, std::size_t width) {
 
 std::vector<StrategyTotal> totals_of(const std::vector<MutantCell>& cells, const MutantScores& scores) {
   std::vector<StrategyTotal> totals;
-  std::vector<std::vector<std::uint64_t>> seeds;  // by total, of what was found
+  std::map<sim::StrategyKind, std::vector<std::uint64_t>> seeds;  // of what was found
   for (std::size_t i = 0; i < cells.size(); ++i) {
     if (!scores[i] || cells[i].mutant == canary) continue;
-    const auto total = std::ranges::find(totals, cells[i].strategy, &StrategyTotal::strategy);
-    const auto place = static_cast<std::size_t>(total - totals.begin());
-    if (total == totals.end()) {
-      totals.push_back({cells[i].strategy});
-      seeds.emplace_back();
-    }
-    ++totals[place].mutants;
+    auto total = std::ranges::find(totals, cells[i].strategy, &StrategyTotal::strategy);
+    if (total == totals.end()) total = totals.insert(total, {cells[i].strategy});
+    ++total->mutants;
     if (!scores[i]->found) continue;
-    ++totals[place].found;
-    if (scores[i]->attempts > 0) seeds[place].push_back(scores[i]->attempts);  // 0: its process died, nobody knows when
+    ++total->found;
+    if (scores[i]->attempts > 0)  // 0: its process died, nobody knows when
+      seeds[total->strategy].push_back(scores[i]->attempts);
   }
-  for (std::size_t i = 0; i < totals.size(); ++i) {
-    const std::size_t middle = (totals[i].mutants - 1) / 2;
-    std::sort(seeds[i].begin(), seeds[i].end());
-    if (middle < seeds[i].size()) totals[i].median_seeds = seeds[i][middle];
+  for (StrategyTotal& total : totals) {
+    std::vector<std::uint64_t>& own = seeds[total.strategy];
+    std::ranges::sort(own);
+    if (const std::size_t middle = (total.mutants - 1) / 2; middle < own.size()) total.median_seeds = own[middle];
   }
   return totals;
 }
@@ -73,7 +66,7 @@ void write_mutant_table(Console& console, const std::vector<MutantCell>& cells, 
     const MutantScore& score = *scores[i];
     console.out << fmt::format("  {:<{}}  {:<8} {:>7} {:>12} {:>9} {:>6}  {}{}\n", cell.mutant, width,
                                word_of(cell.strategy), grouped(score.attempts), grouped(score.events),
-                               rough_time(score.wall_ns), steps_text(score),
+                               rough_time(score.wall_ns), score.shrunk.empty() ? "-" : std::to_string(score.steps),
                                column(published_text(cell.published), published_width),
                                score.found ? score.what : console.painted(Paint::bad, "not found"));
     if (score.also_right > 0)

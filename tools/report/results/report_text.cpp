@@ -231,15 +231,9 @@ void write_violations(Console& console, Paragraph& paragraph, const ShownRuns& r
   if (!others.empty())
     paragraph.line("violation", fmt::format("{}{}", shown.empty() ? "" : "also ", visible(diagrams::joined(others))));
   for (std::size_t i = 0; i < std::min(most, failures.size()); ++i) {
-    const std::string& failure = failures[i];
-    const std::size_t first = std::min(failure.find('\n'), failure.size());
-    paragraph.line(word_of(result.outcome()), visible(std::string_view(failure).substr(0, first)));
-    // The rest tells in lines of their own what led there.
-    for (std::size_t at = first; at < failure.size();) {
-      const std::size_t end = std::min(failure.find('\n', at + 1), failure.size());
-      paragraph.deeper(visible(std::string_view(failure).substr(at + 1, end - at - 1)));
-      at = end;
-    }
+    const std::vector<std::string_view> lines = sim::parts_of(failures[i], '\n');
+    paragraph.line(word_of(result.outcome()), visible(lines.front()));
+    for (const std::string_view cause : std::span(lines).subspan(1)) paragraph.deeper(visible(cause));
   }
 }
 

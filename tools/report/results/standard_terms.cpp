@@ -1,8 +1,8 @@
 // The only source of the glossary: tools/dev/reference.py reads the table's rows for tools/docs/reference/glossary.md.
 #include "tools/report/results/standard_terms.hpp"
 
+#include <algorithm>
 #include <array>
-#include <cctype>
 #include <string>
 
 #include <fmt/format.h>
@@ -164,17 +164,13 @@ std::vector<Term> standard_terms() {
 }
 
 std::optional<Term> standard_term(std::string_view name) {
-  std::string wanted;
-  for (const char c : name)
-    wanted += c == '-' || c == '_' ? ' ' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string wanted = sim::replaced(sim::replaced(sim::lower_case(name), "-", " "), "_", " ");
   const auto matches = [&](std::string_view each) {
     return !each.empty() && (wanted == each || wanted == std::string(each) + "s");
   };
-  for (const StandardTerm& term : standard_term_table) {
-    if (matches(term.name)) return glossary_entry_of(term);
-    for (const std::string_view synonym : sim::parts_of(term.synonyms, ','))
-      if (matches(synonym)) return glossary_entry_of(term);
-  }
+  for (const StandardTerm& term : standard_term_table)
+    if (matches(term.name) || std::ranges::any_of(sim::parts_of(term.synonyms, ','), matches))
+      return glossary_entry_of(term);
   return std::nullopt;
 }
 

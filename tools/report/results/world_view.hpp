@@ -16,8 +16,7 @@ namespace orrery::tools {
 using trace::Json;
 
 /// The faults that have begun and not ended, told by a run that it watches from its beginning.
-class FaultsInForce final : public sim::Observer {
- public:
+struct FaultsInForce final : sim::Observer {
   struct Fault {
     std::string id;
     std::string verb;
@@ -25,11 +24,8 @@ class FaultsInForce final : public sim::Observer {
     Duration since{};
   };
   void on_fault(const sim::World& world, const FaultNote& note) override;
-  /// In the order in which they began.
-  [[nodiscard]] const std::vector<Fault>& faults() const { return faults_; }
 
- private:
-  std::vector<Fault> faults_;
+  std::vector<Fault> active;  ///< in the order in which they began
 };
 
 /// Time, nodes (status, role, face, clocks, disk, timers), messages in flight, faults and open operations.

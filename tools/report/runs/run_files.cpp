@@ -10,6 +10,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/outputs.hpp"
+#include "tools/render/traffic/pcap.hpp"
 #include "tools/report/results/program_log.hpp"
 #include "tools/report/runs/history_output.hpp"
 
@@ -43,6 +44,14 @@ void check_run_files(const RunFiles::Paths& paths, const std::vector<scenario::S
   }
 }
 
+std::unique_ptr<Output> pcap_output(OutputFile& file) {
+  file.write(traffic::PcapEncoder::file_header());
+  auto encode = [&file, encoder = traffic::PcapEncoder()](const trace::TraceRecord& record) mutable {
+    if (const auto packet = traffic::packet_sent_in(record)) file.write(encoder.records_of(*packet));
+  };
+  return std::make_unique<RecordOutput>(std::move(encode));
+}
+
 LineSink sink_into(OutputFile& file) {
   return [&file](std::string_view line) { file.write(line); };
 }
@@ -58,7 +67,7 @@ RunFiles::RunFiles(Paths paths, const std::vector<scenario::Scenario>& scenarios
     outputs_.push_back(history_output([this](std::string_view line) { history_->write(line); }));
     history_.emplace(paths_.history, OutputKind::history);
   }
-  if (!paths_.pcap.empty()) capture_.emplace(sink_into(pcap_.emplace(paths_.pcap, OutputKind::pcap)));
+  if (!paths_.pcap.empty()) outputs_.push_back(pcap_output(pcap_.emplace(paths_.pcap, OutputKind::pcap)));
   if (!paths_.trace.empty())
     outputs_.push_back(
         std::make_unique<TraceOutput>(overrides, sink_into(trace_.emplace(paths_.trace, OutputKind::trace))));
@@ -75,7 +84,6 @@ OutputFile& RunFiles::log_file() {
 Outputs RunFiles::outputs_for(const scenario::Scenario& scenario) {
   Outputs outputs;
   for (const std::unique_ptr<Output>& each : outputs_) outputs.push_back(each.get());
-  if (capture_) outputs.push_back(&capture_->output());
   if (Output* const records = diagram_ ? diagram_->output_for(scenario) : nullptr) outputs.push_back(records);
   return outputs;
 }

@@ -12,7 +12,6 @@
 #include "tools/base/console/console.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/executor.hpp"
-#include "tools/report/runs/pcap_capture.hpp"
 #include "tools/report/runs/run_diagram.hpp"
 
 namespace orrery::tools {
@@ -50,9 +49,8 @@ class RunFiles {
   std::optional<OutputFile> history_;
   std::optional<OutputFile> log_;
   std::optional<OutputFile> pcap_;
-  std::optional<PcapCapture> capture_;
   std::unique_ptr<RunDiagram> diagram_;
-  std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the capture and the diagram
+  std::vector<std::unique_ptr<Output>> outputs_;  // all outputs except the diagram
 };
 
 }  // namespace orrery::tools

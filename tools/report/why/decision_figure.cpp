@@ -27,9 +27,8 @@ constexpr double dot_size = 6;
 
 }  // namespace
 
-diagrams::Figure decision_figure(const std::string& title, const std::vector<DecisionRow>& rows,
-                                 diagrams::ThemeName theme) {
-  const Theme& look = diagrams::theme(theme);
+diagrams::Figure decision_figure(const std::string& title, const std::vector<DecisionRow>& rows) {
+  const Theme& look = diagrams::theme(diagrams::ThemeName::light);
   const diagrams::PageShape page = diagrams::page_shape({}, true);
   const double left = diagrams::kPageMargin;
   const double right = page.width - diagrams::kPageMargin;

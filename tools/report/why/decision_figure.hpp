@@ -10,7 +10,6 @@
 
 namespace orrery::tools {
 
-[[nodiscard]] diagrams::Figure decision_figure(const std::string& title, const std::vector<DecisionRow>& rows,
-                                               diagrams::ThemeName theme = diagrams::ThemeName::light);
+[[nodiscard]] diagrams::Figure decision_figure(const std::string& title, const std::vector<DecisionRow>& rows);
 
 }  // namespace orrery::tools
