@@ -63,10 +63,10 @@ class Jobs:
         return name
 
     def _long(self) -> str:
-        return self._save(scenario(self.kind, 30 * self.scale))
+        return self._save(scenario(self.kind, 10 * self.scale))
 
     def _short(self, **more: Any) -> Scenario:
-        return {**scenario(self.kind, 1), **more}
+        return {**scenario(self.kind, 1), "workload": [{**SYSTEMS[self.kind], "rate": "10/s"}], **more}
 
     def run(self) -> Cost:
         return self._call("run", self._long())
@@ -75,7 +75,7 @@ class Jobs:
         return self._call("run", self._long(), "-q")
 
     def keys(self) -> Cost:
-        return self._call("run", self._save(scenario(self.kind, 20 * self.scale, 1000 * self.scale)), "-q")
+        return self._call("run", self._save(scenario(self.kind, 10 * self.scale, 1000 * self.scale)), "-q")
 
     def runs(self) -> Cost:
         return self._call("run", self._save(self._short(runs=100 * self.scale)))
@@ -85,12 +85,12 @@ class Jobs:
         return self._call("run", self._save(self._short(sweep={"network.loss": points})))
 
     def files(self) -> Cost:
-        for seed in range(30 * self.scale):
+        for seed in range(10 * self.scale):
             self._save(self._short(seed=seed), f"s{seed}.json")
         return self._call("run", ".")
 
     def fuzz(self) -> Cost:
-        return self._call("fuzz", self._save(self._short()), f"--seeds={200 * self.scale}", "--jobs=1", "--out=out")
+        return self._call("fuzz", self._save(self._short()), f"--seeds={100 * self.scale}", "--jobs=1", "--out=out")
 
     def resume(self) -> Cost:
         self.fuzz()
@@ -104,7 +104,7 @@ class Jobs:
         return self._call("merge", *map(str, sorted(self.directory.glob("out*/**/report.json"))))
 
     def shrink(self) -> Cost:
-        failing = {**scenario(self.kind, 5 * self.scale), "check": [{"id": "all_up", "never": "fault crash ended"}]}
+        failing = {**scenario(self.kind, 2 * self.scale), "check": [{"id": "all_up", "never": "fault crash ended"}]}
         return self._call("shrink", self._save(failing), "--jobs=1", "--output=small.json")
 
     def recheck(self) -> Cost:
