@@ -7,6 +7,7 @@
 #include <limits>
 #include <optional>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -48,6 +49,8 @@ class Distribution {
   [[nodiscard]] const std::vector<Bin>& bins() const;
   /// Every sample, in ascending order.
   [[nodiscard]] std::vector<std::int64_t> values() const;
+  /// For trace::ByteWriter and trace::ByteReader.
+  [[nodiscard]] auto members() { return std::tie(bins_, compacted_, max_); }
 
  private:
   void compact() const;

@@ -2,13 +2,17 @@
 #include "tools/engine/executor/run_bytes.hpp"
 
 #include <tuple>
+#include <utility>
 
 #include "sim/trace/own_bytes.hpp"
+#include "tools/engine/executor/remarks_members.hpp"
 
 namespace orrery::tools {
 namespace {
 
-struct ResultParts {
+struct ResultParts : RemarksMembers {
+  using RemarksMembers::of;
+
   static auto of(ClaimInfo& x) {
     auto& [name, kind, about, within, needs, early, reached_by, title] = x;
     return std::tie(name, kind, about, within, needs, early, reached_by, title);
@@ -41,26 +45,6 @@ struct ResultParts {
     auto& [question, options, right, explain, asked, judged] = x;
     return std::tie(question, options, right, explain, asked, judged);
   }
-  static auto of(Remarks::Output& x) {
-    auto& [node, lines] = x;
-    return std::tie(node, lines);
-  }
-  static auto of(Remarks::FailedTest& x) {
-    auto& [job, name, message] = x;
-    return std::tie(job, name, message);
-  }
-  static auto of(Doubt& x) {
-    auto& [name, kind, reason, remedy] = x;
-    return std::tie(name, kind, reason, remedy);
-  }
-  static auto of(Obligation& x) {
-    auto& [id, met, level, doubt, can_dismiss, cause, needs_batch] = x;
-    return std::tie(id, met, level, doubt, can_dismiss, cause, needs_batch);
-  }
-  static auto of(Remarks& x) {
-    auto& [warnings, last_lines, signature, doubts, evidence, obligations, clues, failed_tests] = x;
-    return std::tie(warnings, last_lines, signature, doubts, evidence, obligations, clues, failed_tests);
-  }
   static auto of(sim::RunResult& x) {
     auto& [seed, outcome, as_expected, violation, failure, claims, faults, expectations, statistics, measurements,
            operations, questions, events, simulated, digest, cut_short, interrupted, delivered, observed, remarks] = x;
@@ -76,16 +60,8 @@ struct ResultParts {
 
 }  // namespace
 
-std::string bytes_of(sim::Attempted made) {
-  std::string bytes;
-  trace::ByteWriter<ResultParts>(bytes).put(made);
-  return bytes;
-}
+std::string bytes_of(sim::Attempted made) { return trace::to_bytes<ResultParts>(std::move(made)); }
 
-sim::Attempted made_from(std::string_view bytes) {
-  sim::Attempted made;
-  trace::ByteReader<ResultParts>(bytes).take(made);
-  return made;
-}
+sim::Attempted made_from(std::string_view bytes) { return trace::from_bytes<ResultParts, sim::Attempted>(bytes); }
 
 }  // namespace orrery::tools

@@ -61,19 +61,12 @@ ExceptionRecord current_exception_record() {
 }
 
 ExceptionRecord exception_record_in(std::string_view encoded) {
-  ExceptionRecord record;
-  trace::ByteReader<ExceptionMembers>(encoded).take(record);
-  return record;
+  return trace::from_bytes<ExceptionMembers, ExceptionRecord>(encoded);
 }
 
 }  // namespace
 
-std::string encode_current_exception() {
-  ExceptionRecord record = current_exception_record();
-  std::string encoded;
-  trace::ByteWriter<ExceptionMembers>(encoded).put(record);
-  return encoded;
-}
+std::string encode_current_exception() { return trace::to_bytes<ExceptionMembers>(current_exception_record()); }
 
 Thrown decode_exception(std::string_view encoded) {
   const ExceptionRecord record = exception_record_in(encoded);

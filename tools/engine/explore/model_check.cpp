@@ -15,6 +15,7 @@
 #include "tools/base/input/moment.hpp"
 #include "tools/base/output/output_file.hpp"
 #include "tools/engine/executor/crash_stack.hpp"
+#include "tools/engine/executor/remarks_members.hpp"
 #include "tools/engine/executor/supervised_search.hpp"
 #include "tools/engine/explore/frozen.hpp"
 #include "tools/engine/explore/rare_search.hpp"
@@ -25,15 +26,9 @@ namespace orrery::tools {
 namespace {
 
 /// For trace::ByteWriter. A binding stops compiling when its type gets another member.
-struct ModelCheckParts {
-  static auto of(Doubt& x) {
-    auto& [name, kind, reason, remedy] = x;
-    return std::tie(name, kind, reason, remedy);
-  }
-  static auto of(Obligation& x) {
-    auto& [id, met, level, doubt, can_dismiss, cause, needs_batch] = x;
-    return std::tie(id, met, level, doubt, can_dismiss, cause, needs_batch);
-  }
+struct ModelCheckParts : RemarksMembers {
+  using RemarksMembers::of;
+
   static auto of(SearchScope& x) {
     auto& [seed, start, order, depth, size, terms, budget, instant_disks, operations, checked, unchecked, merging] = x;
     return std::tie(seed, start, order, depth, size, terms, budget, instant_disks, operations, checked, unchecked,

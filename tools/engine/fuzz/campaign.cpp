@@ -10,13 +10,11 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/check_system.hpp"
-#include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
 #include "tools/base/input/loading.hpp"
-#include "tools/engine/fuzz/journal/packed_record.hpp"
+#include "tools/engine/fuzz/seed_messages.hpp"
 #include "tools/engine/verdict/coverage_points.hpp"
-#include "tools/engine/verdict/record_json.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -165,13 +163,11 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
   limits_.workers.rethrows_bad_input = true;
   tools::WorkerPool pool(limits_.workers, [this](std::string_view job) {
     const auto began = Clock::now();
-    const Json json = scenario::parse_json(job);
-    const auto scenario = json.at(0).get<std::uint64_t>();
-    const sim::Attempt attempt{json.at(1).get<std::uint64_t>(), read_mutations(json.at(2))};
+    const auto [scenario, attempt] = seed_job_in(job);
     SeedRecord record =
         run_named_seed(scenarios_[scenario], scenario, limits_.spec_of(scenarios_[scenario].plan, attempt));
     if (limits_.look_further) limits_.look_further(scenarios_[scenario], record);
-    return fmt::format("{} {}", std::chrono::nanoseconds(Clock::now() - began).count(), packed_text(record));
+    return bytes_of(SeedAnswer{std::move(record), Clock::now() - began});
   });
   std::map<std::uint64_t, Task> open;  // by job
   std::size_t dropped = 0;             // the last of them, when the time is over
@@ -183,8 +179,7 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
       const std::optional<std::uint64_t> scenario = next_to_begin(pool.open() < limits_.workers.workers);
       if (!scenario) return;
       const Task task{*scenario, lanes_[*scenario].begun++, Clock::now()};
-      const sim::Attempt attempt = attempt_at(*scenario, task.number).value();
-      open.emplace(pool.submit(Json::array({*scenario, attempt.seed, json_of(attempt.mutations)}).dump()), task);
+      open.emplace(pool.submit(bytes_of(SeedJob{*scenario, attempt_at(*scenario, task.number).value()})), task);
     }
   };
   // A failure in a later seed is worth waiting for, because it enters the report only after those before it.
@@ -213,16 +208,15 @@ void Campaign::run(const std::function<void(const SeedRecord&)>& added, const st
       continue;
     }
     const Task task = open.extract(answer->job).mapped();
-    std::size_t digits = 0;
+    SeedAnswer seed =
+        answer->death
+            ? SeedAnswer{record_of_death(task.scenario, attempt_at(task.scenario, task.number).value(), *answer->death),
+                         Clock::now() - task.submitted}
+            : seed_answer_in(answer->text);
     ScenarioTally& tally = report_.scenarios[task.scenario];
     ++tally.timed_seeds;
-    tally.timed_ns += answer->death
-                          ? static_cast<std::uint64_t>(std::chrono::nanoseconds(Clock::now() - task.submitted).count())
-                          : std::stoull(answer->text, &digits);
-    lanes_[task.scenario].early.emplace(
-        task.number,
-        answer->death ? record_of_death(task.scenario, attempt_at(task.scenario, task.number).value(), *answer->death)
-                      : unpacked_record(std::string_view(answer->text).substr(digits + 1)));
+    tally.timed_ns += static_cast<std::uint64_t>(seed.wall_time.count());
+    lanes_[task.scenario].early.emplace(task.number, std::move(seed.record));
     for (auto next = next_to_add(); next && !enough(); next = next_to_add()) {
       Lane& lane = lanes_[*next];
       auto turn = lane.early.extract(lane.done);

@@ -24,6 +24,7 @@ fuzz_sources = files(
   'report_json.cpp',
   'reproduction.cpp',
   'same_cause.cpp',
+  'seed_messages.cpp',
   'seeds.cpp',
   'unminimized_runs.cpp',
 )

@@ -55,7 +55,7 @@ TEST_CASE("every record is read back, and a passing seed takes a few hundred byt
     Journal journal(path, head());
     for (std::uint64_t seed = 1; seed <= 9; ++seed) {
       const SeedRecord record = record_of(seed);
-      lines.push_back(packed_text(record));
+      lines.push_back(RecordPacker().lines_of(record));
       journal.append(record, milliseconds(seed));
       const std::uintmax_t size = std::filesystem::file_size(path);
       if (seed > 1 && !record.failure) CHECK(size - before < 400);
@@ -68,7 +68,7 @@ TEST_CASE("every record is read back, and a passing seed takes a few hundred byt
   CHECK(content->head == head());
   CHECK(content->spent == milliseconds(77));
   REQUIRE(content->records.size() == lines.size());
-  for (std::size_t i = 0; i < lines.size(); ++i) CHECK(packed_text(content->records[i]) == lines[i]);
+  for (std::size_t i = 0; i < lines.size(); ++i) CHECK(RecordPacker().lines_of(content->records[i]) == lines[i]);
 }
 
 TEST_CASE("a journal truncated at any byte keeps all earlier seeds and resumes to the same text") {

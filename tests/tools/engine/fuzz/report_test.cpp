@@ -14,6 +14,7 @@
 #include "tools/base/console/failure.hpp"
 #include "tools/engine/fuzz/journal/journal.hpp"
 #include "tools/engine/fuzz/report_json.hpp"
+#include "tools/engine/fuzz/seed_messages.hpp"
 #include "tools/engine/signature/cause.hpp"
 #include "tools/engine/signature/failure_signature.hpp"
 #include "tools/engine/verdict/record_json.hpp"
@@ -238,8 +239,8 @@ TEST_CASE("what a clean campaign rules out") {
 
 TEST_CASE("a record is read back from a worker's answer") {
   const SeedRecord record = record_of(7, true);
-  const SeedRecord again = unpacked_record(packed_text(record));
-  CHECK(packed_text(again) == packed_text(record));
+  const SeedRecord again = seed_answer_in(bytes_of(SeedAnswer{record})).record;
+  CHECK(RecordPacker().lines_of(again) == RecordPacker().lines_of(record));
   CHECK(again.obligations.size() == record.obligations.size());
   CHECK(again.failure->signature == record.failure->signature);
   CHECK(again.claims.size() == record.claims.size());

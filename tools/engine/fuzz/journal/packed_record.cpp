@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "sim/language/words.hpp"
-#include "sim/scenario/guarded_json.hpp"
 #include "tools/engine/verdict/packed_numbers.hpp"
 #include "tools/engine/verdict/record_json.hpp"
 
@@ -55,11 +53,10 @@ std::string RecordPacker::lines_of(const SeedRecord& record) {
   Json line = Json::array({record.seed, std::move(numbers)});
   std::string obligations;
   for (const Obligation& each : record.obligations) {
-    const Json definition{{"obligation", json_of(each)}};
-    const auto [known, is_new] = obligation_numbers_.try_emplace(trace::line_of(definition), obligations_.size());
+    const auto [known, is_new] = obligation_numbers_.try_emplace(json_of(each), obligations_.size());
     if (is_new) {
-      obligations_.push_back(definition.front());
-      lines += known->first + '\n';
+      obligations_.push_back(known->first);
+      lines += trace::line_of(Json{{"obligation", known->first}}) + '\n';
     }
     pack(obligations, known->second);
     pack(obligations, each.met);
@@ -80,7 +77,7 @@ bool RecordPacker::learn(const Json& line) {
     return true;
   }
   if (const auto obligation = line.find("obligation"); obligation != line.end()) {
-    obligation_numbers_.try_emplace(trace::line_of(line), obligations_.size());
+    obligation_numbers_.try_emplace(*obligation, obligations_.size());
     obligations_.push_back(*obligation);
     return true;
   }
@@ -122,13 +119,6 @@ SeedRecord RecordPacker::read(const Json& line) const {
   }
   read_rare(rare, record);
   return record;
-}
-
-SeedRecord unpacked_record(std::string_view text) {
-  RecordPacker packer;
-  for (const std::string_view line : sim::parts_of(text, '\n'))
-    if (const Json json = scenario::parse_json(line); !packer.learn(json)) return packer.read(json);
-  throw std::out_of_range("a worker's answer has no record");
 }
 
 }  // namespace orrery::campaign

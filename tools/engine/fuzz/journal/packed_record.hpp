@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -33,11 +32,7 @@ class RecordPacker {
   std::vector<ClaimNames> claims_;  // indexed by the number that records use
   std::vector<FaultNames> faults_;
   std::vector<Json> obligations_;
-  std::map<std::string, std::uint64_t> obligation_numbers_;  // by the line that defines each
+  std::map<Json, std::uint64_t> obligation_numbers_;  // the inverse of obligations_
 };
-
-/// One record with its names, as a worker sends it, and back.
-[[nodiscard]] inline std::string packed_text(const SeedRecord& record) { return RecordPacker().lines_of(record); }
-[[nodiscard]] SeedRecord unpacked_record(std::string_view text);
 
 }  // namespace orrery::campaign
