@@ -153,7 +153,7 @@ Message Message::of(T value) {
   return Message(new BodyOf<T>(std::move(value)));
 }
 template <Described T>
-const T* Message::as() const {
+[[gnu::always_inline]] inline const T* Message::as() const {
   return body_ != nullptr && body_->type == &type_of<T>() ? &static_cast<const BodyOf<T>*>(body_)->content : nullptr;
 }
 

@@ -36,6 +36,8 @@ struct Shape {
 
   /// Walks the value at this address. REQUIRES: it has this shape.
   void visit(const void* value, Visitor& visitor) const;
+  /// Walks one field of the object at this address. REQUIRES: it has this shape, and the shape has that field.
+  void visit_field(const void* object, std::string_view name, Visitor& visitor) const;
 
   /// The shape of the field, or null.
   [[nodiscard]] const Shape* find(std::string_view name) const {

@@ -1,6 +1,7 @@
 // Printing a value whose type is not known.
 #include "algorithms/process/visit.hpp"
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <iterator>
@@ -79,6 +80,14 @@ void Shape::visit(const void* value, Visitor& visitor) const {
     fields[i].shape().visit(members[i], visitor);
   }
   visitor.end_object();
+}
+
+void Shape::visit_field(const void* object, std::string_view name, Visitor& visitor) const {
+  const auto field = std::ranges::find(fields, name, &FieldShape::name);
+  ENSURE(field != fields.end() && locate != nullptr);
+  std::array<const void*, detail::most_fields> members;
+  locate(object, members.data());
+  field->shape().visit(members[static_cast<std::size_t>(field - fields.begin())], visitor);
 }
 
 void TextPrinter::separate() {

@@ -17,9 +17,8 @@ namespace {
 class PathFinder final : public Visitor {
  public:
   /// `types`: an object at the end of the path counts as the name of its type.
-  PathFinder(std::span<const WalkStep> path, PathValue& value, bool types) : path_(path), value_(value), types_(types) {
-    levels_.reserve(8);
-  }
+  PathFinder(std::span<const WalkStep> path, PathValue& value, bool types)
+      : path_(path), value_(value), types_(types) {}
   [[nodiscard]] bool found() const { return found_; }
 
   void begin_object(std::string_view type_name) override {
@@ -67,6 +66,7 @@ class PathFinder final : public Visitor {
                          depth <= path_.size() && std::holds_alternative<std::string_view>(path_[depth - 1]);
     if (on_path && depth == path_.size() && list) keep(static_cast<std::int64_t>(count));
     if (!levels_.empty()) levels_.back().by_name = false;  // what comes first there is no name
+    levels_.reserve(8);
     levels_.push_back({on_path, list, depth});
     levels_.back().by_name = element;
     return on_path && depth == path_.size();
@@ -183,6 +183,14 @@ bool find_value(const std::function<void(Visitor&)>& walk, std::span<const WalkS
   PathFinder finder(path, value, false);
   walk(finder);
   return finder.found();
+}
+
+PathValue field_of(const Message& message, std::string_view field) {
+  PathValue value;
+  PathFinder finder({}, value, false);
+  message.type().shape().visit_field(message.value(), field, finder);
+  ENSURE(finder.found());
+  return value;
 }
 
 bool compare(const PathValue& value, Comparison comparison, const Literal& literal, const NodeNumber& node_number) {

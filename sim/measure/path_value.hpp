@@ -33,6 +33,9 @@ using WalkStep = std::variant<std::string_view, std::uint64_t>;
 [[nodiscard]] bool find_value(const std::function<void(Visitor&)>& walk, std::span<const WalkStep> path,
                               PathValue& value);
 
+/// REQUIRES: the message has this field.
+[[nodiscard]] PathValue field_of(const Message& message, std::string_view field);
+
 /// Names a node by its number, for comparisons with names. -1: no such node.
 using NodeNumber = std::function<std::int64_t(std::string_view name)>;
 

@@ -32,16 +32,14 @@ StatisticSpec spec_of(const MeasureSpec& measure) {
   return {measure.name, measure.about, counted ? StatisticKind::counter : StatisticKind::samples, measure.title};
 }
 
-}  // namespace
-
-[[gnu::cold]] std::vector<StatisticSpec> statistic_specs() {
-  using Kind = StatisticKind;
+[[gnu::cold]] std::vector<StatisticSpec> make_statistic_specs() {
+  using enum StatisticKind;
   std::vector<StatisticSpec> specs{
-      {"messages.sent", "messages that were sent", Kind::counter, "sent messages"},
-      {"messages.delivered", "messages that were delivered", Kind::counter, "delivered messages"}};
+      {"messages.sent", "messages that were sent", counter, "sent messages"},
+      {"messages.delivered", "messages that were delivered", counter, "delivered messages"}};
   for (const std::string_view loss : enum_names<Loss>)
-    specs.push_back({fmt::format("messages.lost.{}", loss), fmt::format("messages that were lost: {}", loss),
-                     Kind::counter, fmt::format("lost messages: {}", loss)});
+    specs.push_back({fmt::format("messages.lost.{}", loss), fmt::format("messages that were lost: {}", loss), counter,
+                     fmt::format("lost messages: {}", loss)});
   specs.insert(
       specs.end(),
       {{"service.outage",
@@ -49,50 +47,54 @@ StatisticSpec spec_of(const MeasureSpec& measure) {
         "operation succeeded: from a request (or the last success, if one was in progress) to the next success. A "
         "period that spans several faults counts once, and the longest of the run always counts. The wait for the "
         "run's first success does not, unless a fault has started by its end",
-        Kind::samples, "outage"},
+        samples, "outage"},
        {"service.failed",
         "for each run, the fraction of operations that did not succeed: errors, timeouts and refusals. One that has no "
         "result when the run ends has failed if it has outlasted its timeout",
-        Kind::told, "failed operations"},
+        told, "failed operations"},
        {"service.latency",
         "for each successful operation of any client, the time from when it was due to its response. That includes "
         "the time that it was queued at a busy client. One that has no result when the run ends is a lower bound",
-        Kind::samples, "latency"},
-       {"facts.FACT", "how many times a process emitted this fact (a marker that reports an event)", Kind::counter,
-        "FACT"},
-       {"WORKLOAD.ops.invoked", "operations that were invoked", Kind::counter, "operations of WORKLOAD"},
-       {"WORKLOAD.ops.ok", "operations that took effect and were acknowledged", Kind::counter,
+        samples, "latency"},
+       {"facts.FACT", "how many times a process emitted this fact (a marker that reports an event)", counter, "FACT"},
+       {"WORKLOAD.ops.invoked", "operations that were invoked", counter, "operations of WORKLOAD"},
+       {"WORKLOAD.ops.ok", "operations that took effect and were acknowledged", counter,
         "successful operations of WORKLOAD"},
-       {"WORKLOAD.ops.fail", "operations that definitely did not take effect", Kind::counter,
+       {"WORKLOAD.ops.fail", "operations that definitely did not take effect", counter,
         "failed operations of WORKLOAD"},
-       {"WORKLOAD.ops.unknown", "operations whose outcome is unknown", Kind::counter,
+       {"WORKLOAD.ops.unknown", "operations whose outcome is unknown", counter,
         "operations of WORKLOAD with unknown outcome"},
-       {"WORKLOAD.ops.retries", "how many times clients retried an operation that got no response", Kind::counter,
+       {"WORKLOAD.ops.retries", "how many times clients retried an operation that got no response", counter,
         "retries of WORKLOAD"},
        {"WORKLOAD.ops.waiting",
         "operations that are due but not yet invoked, because their client has another in progress; with a `rate`, "
         "this is the backlog that overload causes",
-        Kind::counter, "waiting operations of WORKLOAD"},
-       {"WORKLOAD.ops.lost", "acknowledged writes that a later read did not see", Kind::told,
-        "lost writes of WORKLOAD"},
+        counter, "waiting operations of WORKLOAD"},
+       {"WORKLOAD.ops.lost", "acknowledged writes that a later read did not see", told, "lost writes of WORKLOAD"},
        {"WORKLOAD.latency.mean_ns", "mean time from invocation to an ok response; can be compared with a duration",
-        Kind::time, "mean latency of WORKLOAD"},
-       {"WORKLOAD.latency.max_ns", "longest time from invocation to an ok response", Kind::time,
+        time, "mean latency of WORKLOAD"},
+       {"WORKLOAD.latency.max_ns", "longest time from invocation to an ok response", time,
         "maximum latency of WORKLOAD"},
-       {"WORKLOAD.latency", "time from invocation to response, for each successful operation", Kind::samples,
+       {"WORKLOAD.latency", "time from invocation to response, for each successful operation", samples,
         "latency of WORKLOAD"},
        {"WORKLOAD.response",
         "for each successful operation, the time from when it was scheduled to its response: its latency plus the time "
         "that it was queued at its client",
-        Kind::samples, "response time of WORKLOAD"},
+        samples, "response time of WORKLOAD"},
        {"WORKLOAD.unavailable",
-        "as service.outage, for the operations of one workload. The wait for its first success counts too",
-        Kind::samples, "unavailability of WORKLOAD"},
+        "as service.outage, for the operations of one workload. The wait for its first success counts too", samples,
+        "unavailability of WORKLOAD"},
        {"WORKLOAD.goodput",
-        "the fraction of operations that succeeded; in a condition, of those that completed in the last second",
-        Kind::share, "success rate of WORKLOAD"},
-       {"WORKLOAD.retries_per_request", "retries per invoked operation", Kind::share,
-        "retries per request of WORKLOAD"}});
+        "the fraction of operations that succeeded; in a condition, of those that completed in the last second", share,
+        "success rate of WORKLOAD"},
+       {"WORKLOAD.retries_per_request", "retries per invoked operation", share, "retries per request of WORKLOAD"}});
+  return specs;
+}
+
+}  // namespace
+
+std::span<const StatisticSpec> statistic_specs() {
+  static const std::vector<StatisticSpec> specs = make_statistic_specs();
   return specs;
 }
 

@@ -29,7 +29,7 @@ struct StatisticSpec {
 };
 
 /// Every form that a name can have: `messages.lost.partition`, `facts.FACT`, `WORKLOAD.ops.ok`.
-[[nodiscard]] std::vector<StatisticSpec> statistic_specs();
+[[nodiscard]] std::span<const StatisticSpec> statistic_specs();
 
 /// A workload (with a rate or a think time) as far as its statistics go.
 struct MeasuredWorkload {

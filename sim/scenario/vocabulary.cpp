@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "algorithms/process/enum_names.hpp"
 #include "sim/language/words.hpp"
@@ -455,9 +456,13 @@ std::vector<std::string> fault_verbs() {
 }
 
 const sim::FaultKind* fault_with_verb(std::string_view key) {
-  for (const sim::FaultKind& kind : sim::fault_kinds())
-    if (verb_key(kind.verb) == key) return &kind;
-  return nullptr;
+  static const auto by_verb = [] {
+    std::map<std::string_view, const sim::FaultKind*> kinds;
+    for (const sim::FaultKind& kind : sim::fault_kinds()) kinds.emplace(verb_key(kind.verb), &kind);
+    return kinds;
+  }();
+  const auto found = by_verb.find(key);
+  return found == by_verb.end() ? nullptr : found->second;
 }
 
 bool has_word(std::string_view list, std::string_view word) { return sim::has_word(list, word); }

@@ -63,6 +63,11 @@ void Scripts::begin(World& world) {
     if (!plan_->scripts[i].is_step && !plan_->scripts[i].of_action) prepare(world, i);
 }
 
+void Scripts::activate(std::uint32_t index) {
+  const auto place = std::ranges::lower_bound(active_, index);
+  if (place == active_.end() || *place != index) active_.insert(place, index);
+}
+
 /// The script's next operation is scheduled, or its condition is armed.
 void Scripts::prepare(World& world, std::uint32_t index) {
   const Script& script = plan_->scripts[index];
@@ -75,7 +80,7 @@ void Scripts::prepare(World& world, std::uint32_t index) {
   const ScriptedOperation& operation = script.operations[state.next];
   if (operation.when) {
     state.armed = true;
-    return;
+    return activate(index);
   }
   const Duration at =
       operation.at ? draw_duration(world, *operation.at, name_hash(operation.id), site_operation_at) : Duration(0);
@@ -101,6 +106,7 @@ void Scripts::open(World& world, std::uint32_t index) {
 void Scripts::ask(World& world, RunState& run, std::uint32_t index) {
   const Script& script = plan_->scripts[index];
   State& state = states_[index];
+  activate(index);
   const bool idle = is_idle(world, script.client);
   state.due = !idle && !script.is_step;  // of a step its follower says that it can't be taken
   if (!idle) return;
@@ -133,7 +139,7 @@ void Scripts::finish(World& world, RunState& run, std::uint32_t index, const Fin
 }
 
 void Scripts::follow(World& world, RunState& run, const Director::Happening& happening) {
-  for (std::uint32_t i = 0; i < states_.size(); ++i) {
+  for (const std::uint32_t i : active_) {
     const NodeId client = plan_->scripts[i].client;
     if (states_[i].due && is_idle(world, client)) {
       states_[i].due = false;
@@ -146,10 +152,12 @@ void Scripts::follow(World& world, RunState& run, const Director::Happening& hap
         if (const auto* finished = std::get_if<Finish>(&effect)) ending = *finished;
     finish(world, run, i, ending);
   }
+  std::erase_if(active_,
+                [this](std::uint32_t i) { return !states_[i].armed && !states_[i].due && !states_[i].running; });
 }
 
 void Scripts::watch(World& world, const Evaluator& evaluator, const Director::Happening& happening) {
-  for (std::uint32_t i = 0; i < states_.size(); ++i) {
+  for (const std::uint32_t i : active_) {
     State& state = states_[i];
     if (!state.armed || !evaluator.holds(*plan_->scripts[i].operations[state.next].when, happening)) continue;
     state.armed = false;

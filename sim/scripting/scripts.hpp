@@ -38,12 +38,14 @@ class Scripts {
     bool running = false;  ///< invoked, not finished
     bool open = false;     ///< of an action: begun, not finished
   };
+  void activate(std::uint32_t script);
   void prepare(World& world, std::uint32_t script);
   void schedule(World& world, std::uint32_t script, Duration from) const;
   void finish(World& world, RunState& run, std::uint32_t script, const Finish& finish);
 
   std::shared_ptr<const Plan> plan_;
   std::vector<State> states_;
+  std::vector<std::uint32_t> active_;  // in ascending order; includes every script that is armed, due or running
 };
 
 }  // namespace orrery::sim
