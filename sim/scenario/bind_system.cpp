@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/process/check_system.hpp"
+#include "algorithms/process/digest.hpp"
 #include "algorithms/spec/record_checker.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
@@ -293,8 +294,9 @@ class SystemBinder {
         if (ppm->lo < -kMostDrift || ppm->hi > kMostDrift)
           read.fail_expected(value, fmt::format("at most {} ppm in either direction", kMostDrift));
         else
-          setup.drift_ppm =
-              ppm->is_fixed() ? ppm->lo : binding_.luck.pick_between(what + "/" + setup.name, ppm->lo, ppm->hi);
+          setup.drift_ppm = ppm->is_fixed()
+                                ? ppm->lo
+                                : binding_.luck.pick_between(name_hash(what + "/" + setup.name), ppm->lo, ppm->hi);
       }
     } else if (const OptionSpec* spec = find_option(binding_.system, what)) {
       if (auto option = read_option(binding_, read, *spec, value))

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "algorithms/process/digest.hpp"
 #include "sim/language/integer_range.hpp"
 #include "sim/language/text_values.hpp"
 #include "sim/scenario/merge.hpp"
@@ -44,28 +45,37 @@ bool is_of_numbers(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789+-. ") == std::string_view::npos;
 }
 
+/// The name_hash() of `parent/name`, from that of `parent`. An address may contain the text of a whole script, so it is
+/// never spelled out.
+constexpr std::uint64_t child_address(std::uint64_t parent, std::string_view name) {
+  constexpr auto add = [](std::uint64_t hash, char c) {
+    return (hash ^ static_cast<std::uint8_t>(c)) * 0x100000001b3U;
+  };
+  return std::ranges::fold_left(name, add(parent, '/'), add);
+}
+static_assert(child_address(name_hash("/faults"), "at") == name_hash("/faults/at"));
+
 class Resolver {
  public:
   Resolver(Luck& luck, ErrorList& errors) : luck_(luck), errors_(errors) {}
 
   /// `has_format_keys`: the value is the scenario or an element of a list, whose keys are not names of users or
   /// systems.
-  void resolve(JsonValue& value, std::string address, bool has_format_keys) {
+  void resolve(JsonValue& value, std::uint64_t address, bool has_format_keys) {
     while (is_pick(value)) {
       std::optional<JsonValue> chosen = choose(value.members.front().value, address);
       if (!chosen) return;
       value = *std::move(chosen);
-      address += "/pick";
+      address = child_address(address, "pick");
     }
     for (JsonMember& member : value.members)
-      resolve(member.value, address + "/" + (has_format_keys ? std::string(old_spelling(member.key)) : member.key),
-              false);
+      resolve(member.value, child_address(address, has_format_keys ? old_spelling(member.key) : member.key), false);
     for (JsonValue& item : value.items)
-      resolve(item, address + "/" + (item.is(Kind::object) ? element_name(item) : canonical_text(item)), true);
+      resolve(item, child_address(address, item.is(Kind::object) ? element_name(item) : canonical_text(item)), true);
   }
 
  private:
-  std::optional<JsonValue> choose(const JsonValue& choice, const std::string& address) {
+  std::optional<JsonValue> choose(const JsonValue& choice, std::uint64_t address) {
     if (choice.is(Kind::array) && !choice.items.empty()) {
       const auto count = static_cast<std::uint32_t>(choice.items.size());
       return choice.items[luck_.pick(address, count)];
@@ -75,7 +85,7 @@ class Resolver {
     return std::nullopt;
   }
 
-  std::optional<JsonValue> drawn(const JsonValue& choice, const std::string& address) {
+  std::optional<JsonValue> drawn(const JsonValue& choice, std::uint64_t address) {
     constexpr std::int64_t kWidest = std::numeric_limits<std::uint32_t>::max() - std::int64_t{1};
     if (const auto range = integers(choice.text)) {
       if (range->hi - range->lo > kWidest) {
@@ -106,22 +116,26 @@ Luck Luck::seeded(std::uint64_t seed) { return {Kind::seeded, seed}; }
 Luck Luck::quiet() { return {Kind::quiet, 0}; }
 Luck Luck::always(std::uint32_t answer) { return {Kind::always, answer}; }
 
-std::uint32_t Luck::pick(std::string_view address, std::uint32_t count) {
+std::uint32_t Luck::pick(std::string_view address, std::uint32_t count) { return pick(name_hash(address), count); }
+
+std::uint32_t Luck::pick(std::uint64_t address, std::uint32_t count) {
   most_ = std::max(most_, count);
   if (kind_ == Kind::quiet) return 0;
   if (kind_ == Kind::always) return std::min(static_cast<std::uint32_t>(number_), count - 1);
   sim::PickAddress about;
-  about.subject = name_hash(address);
+  about.subject = address;
   return sim::Seeded(number_).pick(site_pick, about, count);
 }
 
-std::int64_t Luck::pick_between(std::string_view address, std::int64_t lo, std::int64_t hi) {
+std::int64_t Luck::pick_between(std::uint64_t address, std::int64_t lo, std::int64_t hi) {
   const auto count = static_cast<std::uint32_t>(hi - lo + 1);
   const std::uint32_t picked = pick(address, count);
   return kind_ == Kind::quiet ? lo + (hi - lo) / 2 : lo + picked;
 }
 
-void resolve_picks(JsonValue& value, Luck& luck, ErrorList& errors) { Resolver(luck, errors).resolve(value, "", true); }
+void resolve_picks(JsonValue& value, Luck& luck, ErrorList& errors) {
+  Resolver(luck, errors).resolve(value, name_hash(""), true);
+}
 
 std::string element_name(const JsonValue& element) {
   if (const JsonValue* id = element.find("id"); id != nullptr && id->is(Kind::string)) return id->text;

@@ -25,8 +25,10 @@ class Luck {
 
   /// A number below `count`; 0 is the usual one. REQUIRES: count > 0.
   [[nodiscard]] std::uint32_t pick(std::string_view address, std::uint32_t count);
+  /// The same, given the name_hash() of the address.
+  [[nodiscard]] std::uint32_t pick(std::uint64_t address, std::uint32_t count);
   /// A number from lo to hi, both included; the usual one is the middle. REQUIRES: lo <= hi, hi - lo < 2^32 - 1.
-  [[nodiscard]] std::int64_t pick_between(std::string_view address, std::int64_t lo, std::int64_t hi);
+  [[nodiscard]] std::int64_t pick_between(std::uint64_t address, std::int64_t lo, std::int64_t hi);
   /// Something was left to luck.
   [[nodiscard]] bool used() const { return most_ > 0; }
   /// The largest count that was asked for.

@@ -52,6 +52,12 @@ TEST_CASE("very many faults that wait for each other") {
   CHECK(plan.faults.size() == kMany);
 }
 
+TEST_CASE("a very long script without an id, with a pick in each operation") {
+  const std::string operations = list_of(R"({{"op": "put x 1", "after": {{"pick": ["{}ms"]}}}})");
+  const sim::Plan plan = lamp_plan(R"("workload": [{"clients": "a", "ops": [)" + operations + "]}]");
+  CHECK(plan.scripts.at(0).operations.size() == kMany);
+}
+
 TEST_CASE("a patch of very many paths into a list" * tier::slow()) {
   const ReadFile base = [](const std::string&) -> std::optional<std::string> {
     return "{\"faults\": [" + list_of("{{\"at\": \"1s\", \"crash\": \"n1\", \"id\": \"f{}\"}}") + "]}";
