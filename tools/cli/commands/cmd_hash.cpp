@@ -2,6 +2,7 @@
 // went.
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -248,11 +249,12 @@ Movement movement_of(const Placed& before, const Placed& after, std::optional<do
 std::string joined(const std::vector<std::string>& names) { return visible(fmt::format("{}", fmt::join(names, ","))); }
 
 Json nodes_json(const Members& members, const std::vector<std::string>& keys, const Placed& placed) {
+  std::map<std::string_view, std::uint64_t> key_counts;  // by first holder
+  for (const std::vector<std::string>& names : placed) ++key_counts[names.front()];
   Json list = Json::array();
   for (const Slot slot : members.live()) {
     const Member& node = members[slot];
-    const auto holds = std::ranges::count_if(
-        placed, [&](const std::vector<std::string>& names) { return names.front() == node.name; });
+    const std::uint64_t holds = key_counts[node.name];
     list.push_back({{"name", node.name},
                     {"zone", node.zone},
                     {"weight", node.weight},
