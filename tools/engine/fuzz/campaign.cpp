@@ -135,17 +135,15 @@ void Campaign::report_stalled_seed(const Task& task) {
       .seed = attempt.mutations.empty() ? std::optional(attempt.seed) : std::nullopt};
 }
 
-void Campaign::resume(const std::vector<SeedRecord>& done) {
-  for (SeedRecord record : done) {
-    breed();
-    if (record.scenario >= lanes_.size() ||
-        attempt_at(record.scenario, lanes_[record.scenario].begun++) != sim::Attempt{record.seed, record.mutations})
-      throw tools::BadInput(
-          fmt::format("the journal file belongs to a different fuzzing campaign: it records seed {} where another seed "
-                      "was expected",
-                      record.seed));
-    add(record);
-  }
+void Campaign::resume(SeedRecord record) {
+  breed();
+  if (record.scenario >= lanes_.size() ||
+      attempt_at(record.scenario, lanes_[record.scenario].begun++) != sim::Attempt{record.seed, record.mutations})
+    throw tools::BadInput(
+        fmt::format("the journal file belongs to a different fuzzing campaign: it records seed {} where another seed "
+                    "was expected",
+                    record.seed));
+  add(record);
 }
 
 CampaignProgress Campaign::progress() const {

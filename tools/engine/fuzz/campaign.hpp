@@ -55,8 +55,8 @@ class Campaign {
   Campaign(const std::vector<scenario::Scenario>& scenarios, Seeds seeds, Shard shard, CampaignLimits limits,
            Report& report);
 
-  /// Takes over what an earlier campaign has done, in the order in which it was done. Call before run().
-  void resume(const std::vector<SeedRecord>& done);
+  /// Takes over one run of an earlier campaign. Call it for each, in the order of its journal, before run().
+  void resume(SeedRecord record);
   /// Runs what is left. `added` hears of each record when it is in the report; `waiting` is called several times a
   /// second. A seed whose picks contradict each other is a crash of that seed. Interrupted, it waits for the seeds
   /// under way, but not for long.

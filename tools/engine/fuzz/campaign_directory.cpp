@@ -1,7 +1,6 @@
 // Any later build can read a finished campaign, but only the original build can run its remaining seeds.
 #include "tools/engine/fuzz/campaign_directory.hpp"
 
-#include <algorithm>
 #include <string_view>
 #include <system_error>
 
@@ -40,10 +39,8 @@ std::string setting_of(const campaign::JournalHead& head, std::string_view optio
 
 std::string unfinished_text(const std::string& path, const campaign::JournalContent& journal) {
   const std::optional<std::uint64_t> seeds = campaign::seeds_asked(journal.head);
-  const auto done = std::ranges::count(journal.records, 0U, &campaign::SeedRecord::scenario);
   return fmt::format("{} holds an unfinished campaign of {}, {} done", path,
-                     seeds ? counted(*seeds, "seed") : "seeds " + journal.head.seeds,
-                     grouped(static_cast<std::uint64_t>(done)));
+                     seeds ? counted(*seeds, "seed") : "seeds " + journal.head.seeds, grouped(journal.seeds));
 }
 
 }  // namespace
@@ -85,7 +82,7 @@ void CampaignDirectory::lock() {
 void CampaignDirectory::begin(const campaign::JournalHead& head, std::size_t scenarios, FuzzListener& listener) {
   if (!journal_) return make_room(head, listener);
   const std::optional<std::uint64_t> seeds = campaign::seeds_asked(journal_->head);
-  check_same_campaign(journal_->head, head, seeds && journal_->records.size() >= *seeds * scenarios, listener);
+  check_same_campaign(journal_->head, head, seeds && journal_->records >= *seeds * scenarios, listener);
 }
 
 void CampaignDirectory::check_same_campaign(campaign::JournalHead was, const campaign::JournalHead& head,
@@ -106,7 +103,7 @@ void CampaignDirectory::check_same_campaign(campaign::JournalHead was, const cam
 void CampaignDirectory::make_room(const campaign::JournalHead& head, FuzzListener& listener) {
   lock();
   campaign::EarlierCampaign earlier = campaign::earlier_campaign(path());
-  const bool has_begun = earlier.journal && !earlier.journal->records.empty();
+  const bool has_begun = earlier.journal && earlier.journal->records > 0;
   const bool unfinished = earlier.is_damaged || (has_begun && !earlier.is_finished());
   const bool can_go_on = unfinished && earlier.journal && earlier.journal->head.program == head.program;
   std::string held = fmt::format("{} holds a {} that cannot be read", path_, campaign::journal_name);

@@ -48,18 +48,14 @@ std::vector<std::string> reported_files(const fs::path& directory, const Earlier
 
 bool EarlierCampaign::is_finished() const {
   if (!report || report->interrupted || is_damaged) return false;
-  return !journal || journal->records.size() == report->seeds_run();
+  return !journal || journal->records == report->seeds_run();
 }
 
 std::set<std::string> EarlierCampaign::found() const {
+  if (!is_finished()) return journal ? journal->failures : std::set<std::string>();
   std::set<std::string> ids;
-  if (is_finished()) {
-    for (const auto& [id, group] : report->groups)
-      for (const auto& [signature, of] : group.signatures) ids.insert(signature);
-  } else if (journal) {
-    for (const SeedRecord& each : journal->records)
-      if (each.failure) ids.insert(group_of(*each.failure));
-  }
+  for (const auto& [id, group] : report->groups)
+    for (const auto& [signature, of] : group.signatures) ids.insert(signature);
   return ids;
 }
 

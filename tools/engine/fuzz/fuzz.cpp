@@ -122,7 +122,8 @@ class Fuzzer {
     };
     campaign::Campaign campaign(request_.scenarios, request_.seeds, request_.shard, limits, report_);
     if (journal() != nullptr) {
-      campaign.resume(journal()->records);
+      campaign::read_records(directory_.value().path() / campaign::journal_name,
+                             [&](campaign::SeedRecord record) { campaign.resume(std::move(record)); });
       campaign::finish_migration(*journal(), report_);
     }
     for (const auto& [id, group] : report_.groups) seen_.push_back(group.failure);

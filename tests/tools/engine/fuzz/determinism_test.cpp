@@ -97,11 +97,13 @@ TEST_CASE_FIXTURE(ScenarioFile,
   }
   // Another program may run the seeds in another way; what the campaign found then stays what it was.
   campaign::JournalContent content = *campaign::read_journal(out + "/journal.jsonl");
-  for (campaign::SeedRecord& record : content.records) record.digest.high ^= 1;
+  std::vector<campaign::SeedRecord> records;
+  campaign::read_records(out + "/journal.jsonl",
+                         [&](const campaign::SeedRecord& record) { records.emplace_back(record).digest.high ^= 1; });
   const auto claim = [&] {
     {
       campaign::Journal journal(out + "/journal.jsonl", content.head);
-      for (const campaign::SeedRecord& record : content.records) journal.append(record, content.spent);
+      for (const campaign::SeedRecord& record : records) journal.append(record, content.spent);
     }
     const Json again = steady(testbed({&planted::system()}, {"fuzz", "--resume", out, "--no-shrink", "--json"}).out);
     REQUIRE(again.at("groups").size() == 1);

@@ -46,6 +46,14 @@ SeedRecord record_of(std::uint64_t seed) {
   return record;
 }
 
+std::string packed_text(const SeedRecord& record) { return RecordPacker().lines_of(record); }
+
+std::vector<std::string> packed_records(const std::string& path) {
+  std::vector<std::string> lines;
+  read_records(path, [&](const SeedRecord& record) { lines.push_back(packed_text(record)); });
+  return lines;
+}
+
 TEST_CASE("every record is read back, and a passing seed takes a few hundred bytes") {
   const tools::Folder folder;
   const std::string path = folder.at("journal.jsonl");
@@ -55,7 +63,7 @@ TEST_CASE("every record is read back, and a passing seed takes a few hundred byt
     Journal journal(path, head());
     for (std::uint64_t seed = 1; seed <= 9; ++seed) {
       const SeedRecord record = record_of(seed);
-      lines.push_back(RecordPacker().lines_of(record));
+      lines.push_back(packed_text(record));
       journal.append(record, milliseconds(seed));
       const std::uintmax_t size = std::filesystem::file_size(path);
       if (seed > 1 && !record.failure) CHECK(size - before < 400);
@@ -67,8 +75,24 @@ TEST_CASE("every record is read back, and a passing seed takes a few hundred byt
   REQUIRE(content);
   CHECK(content->head == head());
   CHECK(content->spent == milliseconds(77));
-  REQUIRE(content->records.size() == lines.size());
-  for (std::size_t i = 0; i < lines.size(); ++i) CHECK(RecordPacker().lines_of(content->records[i]) == lines[i]);
+  CHECK(content->records == lines.size());
+  CHECK(content->failures.size() == 1);
+  CHECK(packed_records(path) == lines);
+}
+
+TEST_CASE("a journal whose encoding was changed is rewritten when it is resumed") {
+  const tools::Folder folder;
+  const std::string path = folder.at("journal.jsonl");
+  Journal(path, head()).append(record_of(1), milliseconds(0));
+  const std::string whole = *tools::read_file(path);
+  std::string with_crlf;
+  for (const char c : whole) with_crlf += c == '\n' ? "\r\n" : std::string(1, c);
+  for (const std::string& text : {with_crlf, "\xef\xbb\xbf" + whole}) {
+    folder.write("journal.jsonl", text);
+    Journal(path, read_journal(path).value(), head()).append(record_of(2), milliseconds(0));
+    CHECK(tools::read_file(path).value().starts_with(whole));
+    CHECK(packed_records(path) == std::vector{packed_text(record_of(1)), packed_text(record_of(2))});
+  }
 }
 
 TEST_CASE("a journal truncated at any byte keeps all earlier seeds and resumes to the same text") {
@@ -91,7 +115,7 @@ TEST_CASE("a journal truncated at any byte keeps all earlier seeds and resumes t
     if (!content) continue;
     {
       Journal journal(path, *content, head());
-      write(journal, content->records.size() + 1);
+      write(journal, content->records + 1);
     }
     CHECK(*tools::read_file(path) == whole);
   }

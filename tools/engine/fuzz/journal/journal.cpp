@@ -4,8 +4,11 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <fstream>
+#include <sstream>
 #include <stdexcept>
 #include <system_error>
+#include <utility>
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -17,6 +20,7 @@
 #include "tools/base/output/output_file.hpp"
 #include "tools/engine/fuzz/migration/journals.hpp"
 #include "tools/engine/verdict/record_json.hpp"
+#include "tools/engine/verdict/report.hpp"
 
 namespace orrery::campaign {
 namespace {
@@ -55,15 +59,15 @@ JournalHead read_head(const Json& json) {
       fmt::format("{}: expected a campaign journal with schema \"{}\": {}", path.string(), journal_schema, why));
 }
 
-void read_line(std::string_view line, JournalMigration& migration, JournalContent& content) {
+void read_line(std::string_view line, JournalMigration& migration, JournalContent& content, const RecordSink& sink) {
   Json json = scenario::parse_json(line);
-  if (migration.read(json, content)) return;
+  if (migration.read(json, content, sink)) return;
   if (content.whole == 0 || json.contains("schema")) {
     content.head = read_head(json);
   } else if (json.contains("spent_ms")) {
     content.spent = std::chrono::milliseconds(json.at("spent_ms").get<std::int64_t>());
   } else if (!content.packer.learn(json)) {
-    content.records.push_back(content.packer.read(json));
+    sink(content.packer.read(json));
   }
 }
 
@@ -71,6 +75,45 @@ void read_line(std::string_view line, JournalMigration& migration, JournalConten
 void cut_at_zeros(std::string& bytes) {
   const std::size_t zero = bytes.find('\0');
   if (zero == 0 || (zero > 1 && bytes.starts_with('{'))) bytes.resize(std::min(zero, bytes.size()));
+}
+
+/// Whether the file starts as Journal writes it. An editor or an archiver may have changed its encoding or line ends.
+bool has_own_encoding(const std::filesystem::path& path) {
+  std::error_code failed;
+  if (!is_regular_file(path, failed)) return false;
+  std::ifstream file(path, std::ios::binary);
+  std::string line;
+  return std::getline(file, line) && line.starts_with("{\"") && !line.contains('\r');
+}
+
+std::string decoded_text(const std::filesystem::path& path) {
+  tools::ReadBytes read = tools::read_bytes(path, most_journal);
+  if (!read.bytes) throw tools::BadInput(fmt::format("{}: {}", path.string(), read.why_not));
+  cut_at_zeros(*read.bytes);
+  tools::PlainText plain = tools::plain_text(*std::move(read.bytes), most_journal);
+  // The last line may end within a character. The JSON parser checks the others.
+  if (plain.text.empty() && !plain.why_not.empty())
+    throw tools::BadInput(fmt::format("{}: {}", path.string(), plain.why_not));
+  return std::move(plain.text);
+}
+
+/// Reads up to a line that is incomplete or has zeros. Only a file that must be decoded is in memory as a whole.
+void read_lines(const std::filesystem::path& path, JournalContent& content, const RecordSink& sink) try {
+  std::unique_ptr<std::istream> in;
+  if (has_own_encoding(path)) {
+    in = std::make_unique<std::ifstream>(path, std::ios::binary);
+  } else {
+    in = std::make_unique<std::istringstream>(decoded_text(path));
+    content.is_own_text = false;
+  }
+  JournalMigration migration;
+  for (std::string line; std::getline(*in, line).good() && !line.contains('\0'); content.whole += line.size() + 1)
+    if (!line.empty()) read_line(line, migration, content, sink);
+  if (in->fail() && !in->eof()) throw tools::BadInput(fmt::format("{}: cannot be read", path.string()));
+} catch (const Json::exception& error) {
+  no_journal(path, json_reason(error));
+} catch (const std::out_of_range& error) {
+  no_journal(path, error.what());
 }
 
 /// The campaign has checked that the file is its journal.
@@ -84,32 +127,19 @@ std::unique_ptr<tools::OutputFile> opened_for_appending(const std::filesystem::p
 std::optional<JournalContent> read_journal(const std::filesystem::path& path) {
   std::error_code failed;
   if (!std::filesystem::exists(path, failed)) return std::nullopt;
-  tools::ReadBytes read = tools::read_bytes(path, most_journal);
-  if (!read.bytes) throw tools::BadInput(fmt::format("{}: {}", path.string(), read.why_not));
-  cut_at_zeros(*read.bytes);
-  const tools::PlainText plain = tools::plain_text(*read.bytes, most_journal);
-  // The last line may end within a character. The JSON parser checks the others.
-  if (plain.text.empty() && !plain.why_not.empty())
-    throw tools::BadInput(fmt::format("{}: {}", path.string(), plain.why_not));
-  const std::string& text = plain.text;
   JournalContent content;
-  content.is_own_text = text == *read.bytes;
-  try {
-    JournalMigration migration;
-    while (content.whole < text.size()) {
-      const std::size_t end = text.find('\n', content.whole);
-      if (end == std::string::npos) break;
-      const std::string_view line = std::string_view(text).substr(content.whole, end - content.whole);
-      if (!line.empty()) read_line(line, migration, content);
-      content.whole = end + 1;
-    }
-  } catch (const Json::exception& error) {
-    no_journal(path, json_reason(error));
-  } catch (const std::out_of_range& error) {
-    no_journal(path, error.what());
-  }
+  read_lines(path, content, [&](const SeedRecord& record) {
+    ++content.records;
+    if (record.scenario == 0) ++content.seeds;
+    if (record.failure) content.failures.insert(group_of(*record.failure));
+  });
   if (content.whole == 0) return std::nullopt;
   return content;
+}
+
+void read_records(const std::filesystem::path& path, const RecordSink& sink) {
+  JournalContent content;
+  read_lines(path, content, sink);
 }
 
 Journal::Journal(const std::filesystem::path& path, const JournalHead& head) {
@@ -122,7 +152,7 @@ Journal::Journal(const std::filesystem::path& path, const JournalContent& conten
   if (!content.is_own_text) {
     tools::OutputFile anew(path, tools::OutputKind::any);
     anew.write(line_of(head) + migration_lines(content));
-    for (const SeedRecord& record : content.records) anew.write(packer_.lines_of(record) + '\n');
+    read_records(path, [&](const SeedRecord& record) { anew.write(packer_.lines_of(record) + '\n'); });
     anew.write(line_of(content.spent));
     anew.commit();
   }

@@ -5,8 +5,10 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,9 +33,12 @@ struct JournalHead {
   bool operator==(const JournalHead&) const = default;
 };
 
+/// A summary of a journal. Its size does not grow with the number of seeds; read_records() gives the records.
 struct JournalContent {
   JournalHead head;
-  std::vector<SeedRecord> records;
+  std::uint64_t records = 0;
+  std::uint64_t seeds = 0;             ///< the records of the first scenario
+  std::set<std::string> failures{};    ///< the IDs of the failure signatures
   std::chrono::milliseconds spent{0};  ///< approximate time spent on its seeds
   RecordPacker packer{};               ///< knows all the names that are in it
   std::uint64_t whole = 0;             ///< bytes up to the end of the last complete line
@@ -44,6 +49,10 @@ struct JournalContent {
 /// Returns nullopt if there is no journal or its first line is incomplete. Throws tools::BadInput if the file is not a
 /// journal.
 [[nodiscard]] std::optional<JournalContent> read_journal(const std::filesystem::path& path);
+
+using RecordSink = std::function<void(SeedRecord record)>;
+/// Passes each record to `sink`, in order. Throws like read_journal().
+void read_records(const std::filesystem::path& path, const RecordSink& sink);
 
 /// Writes a journal line by line. Once append() returns, the line survives the death of this process. It is synced
 /// every few seconds.

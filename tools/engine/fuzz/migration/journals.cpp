@@ -44,7 +44,7 @@ bool has_own_obligations(const Json& fields) { return fields.contains("obligatio
 
 }  // namespace
 
-bool JournalMigration::read(Json& line, JournalContent& content) {
+bool JournalMigration::read(Json& line, JournalContent& content, const RecordSink& sink) {
   if (content.whole == 0 || line.contains("schema")) {
     migrate_head(line, content);
     return false;
@@ -68,7 +68,7 @@ bool JournalMigration::read(Json& line, JournalContent& content) {
     record.obligations.push_back(
         obligation_of_doubt({doubt.at(0), enum_numbered<DoubtKind>(doubt.at(1)), doubt.at(2), doubt.at(3)}));
   }
-  content.records.push_back(std::move(record));
+  sink(std::move(record));
   return true;
 }
 

@@ -13,9 +13,9 @@ namespace orrery::campaign {
 /// For the lines of one journal, in order.
 class JournalMigration {
  public:
-  /// Returns true if the line is of a kind that is no longer written, and has been added to `content`. A header is
-  /// converted in place.
-  [[nodiscard]] bool read(Json& line, JournalContent& content);
+  /// Returns true if the line is of a kind that is no longer written, and has been added to `content` or passed to
+  /// `sink`. A header is converted in place.
+  [[nodiscard]] bool read(Json& line, JournalContent& content, const RecordSink& sink);
 
  private:
   std::vector<Json> doubts_;  // indexed by the number that packed records use
