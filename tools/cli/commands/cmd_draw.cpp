@@ -1,6 +1,8 @@
 // orrery draw: a trace file, or a scenario that is run for it, in; pictures out.
+#include <algorithm>
 #include <filesystem>
 #include <memory>
+#include <new>
 #include <optional>
 #include <ostream>
 #include <stdexcept>
@@ -99,7 +101,7 @@ int draw_sweep(const DrawOptions& options, const std::vector<scenario::Scenario>
   return as_expected;
 }
 
-int draw_command(Console& console, DrawOptions options) {
+int draw_command(Console& console, DrawOptions options) try {
   if (options.subjects.empty() && !console.default_target.empty()) options.subjects = {console.default_target};
   if (options.as != nullptr && options.sheet) throw BadInput("--as and --sheet cannot be used together");
   if (options.sheet && std::filesystem::path(options.output).extension() != ".html")
@@ -166,6 +168,10 @@ int draw_command(Console& console, DrawOptions options) {
   else
     throw BadInput(fmt::format("--{} takes one run, found {}", options.sheet ? "sheet" : "as", subjects.size()));
   return as_expected;
+} catch (const std::bad_alloc&) {
+  // Only the recording of a diagram is limited to its window.
+  if (options.as != nullptr || options.sheet || std::ranges::any_of(options.subjects, is_trace)) throw;
+  throw BadInput("not enough memory to draw this run; select a shorter part of it with --from and --to");
 }
 
 }  // namespace

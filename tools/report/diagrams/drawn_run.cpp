@@ -24,9 +24,6 @@ using diagrams::TraceTime;
 
 bool is_property_check(const TraceRecord& record) { return std::holds_alternative<diagrams::ClaimJudged>(record.what); }
 
-/// Record a little further, so that messages in flight at the end of the window are complete.
-constexpr TraceTime beyond_window = 1'000'000'000;
-
 /// Whether a difference between a run that ends at a violation (a) and its continuation (b) precedes the violation.
 bool is_before(const diagrams::Difference& difference, std::uint64_t violating_event) {
   const auto is_earlier = [&](const diagrams::Difference::Side& side) {
@@ -104,12 +101,14 @@ trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most) {
 
 RecordedRun with_consequences(const sim::Plan& plan, const RunSpec& spec, const Drawing& drawing, RecordLimits limits,
                               RecordedRun run) {
-  const bool lacks_routine = run.omitted.messages == Omission::Messages::routine;
-  const bool fits = !run.full_at && (lacks_routine || run.omitted.messages == Omission::Messages::none);
   const std::optional<RunSpec> further = continuation(plan, spec, run.result, drawing);
+  const bool fits =
+      !run.full_at && (run.omitted.is_of_quiet_periods() || run.omitted.messages == Omission::Messages::none);
+  // A violation may cite any fact, and only complete recordings can be compared.
+  const bool lacks_facts = run.result.violation && run.omitted.messages == Omission::Messages::all_but_state;
+  limits.omit.messages = Omission::Messages::none;
+  if (fits && (further ? run.omitted.is_of_quiet_periods() : lacks_facts)) run = recorded_run(plan, spec, limits);
   if (!further || !fits) return run;
-  limits.omit.messages = Omission::Messages::none;  // or the two recordings could not be compared
-  if (lacks_routine) run = recorded_run(plan, spec, limits);
   RecordedRun longer = recorded_run(unjudged(plan), *further, limits);
   if (!longer.full_at) run.recording = with_fall(plan, spec, std::move(longer.recording.trace), run.recording.trace);
   return run;

@@ -18,6 +18,9 @@ namespace orrery::tools {
 /// The maximum number of events recorded for a diagram, which takes about two gigabytes of memory.
 inline constexpr std::uint64_t drawn_events_most = 1'000'000;
 
+/// So much is recorded on either side of a window, so that the messages in flight at its ends are complete.
+inline constexpr trace::TraceTime beyond_window = 1'000'000'000;
+
 /// How much of a run a drawing needs.
 [[nodiscard]] trace::Reach reach_of(const Drawing& drawing, std::uint64_t events_most = drawn_events_most);
 

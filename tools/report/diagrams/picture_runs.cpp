@@ -26,13 +26,19 @@ sim::Plan first_of(const scenario::Scenario& scenario) {
   return plan;
 }
 
-/// A view or a window that the user chose may show any message, and the packets of binaries are decoded as a stream.
+/// Events are matched by name in the whole run, and the packets of binaries are decoded as a stream. A view or a window
+/// that the user chose may show any message from the start of the window on.
 Omission omission_for(const Drawing& drawing, const scenario::Scenario& scenario) {
+  using enum Omission::Messages;
+  const diagrams::ViewOptions& options = drawing.options;
   if (drawing.view->needs_clocks) return {};
-  const bool needs_all = drawing.is_view_named || !drawing.presentation.hide.empty() ||
-                         diagrams::selects_messages(drawing.options) || !entries_of(scenario).empty() ||
-                         sim::backend_of(*scenario.system).runs_binaries;
-  return {.clocks = true, .messages = needs_all ? Omission::Messages::none : Omission::Messages::routine};
+  const bool names_events = !options.show.empty() || !options.highlight.empty() || !drawing.presentation.hide.empty() ||
+                            !entries_of(scenario).empty();
+  if (names_events || sim::backend_of(*scenario.system).runs_binaries) return {.clocks = true};
+  if (drawing.view->draws_only_state) return {.clocks = true, .messages = all_but_state};
+  if (!drawing.is_view_named && !diagrams::selects_messages(options)) return {.clocks = true, .messages = routine};
+  if (!options.from) return {.clocks = true};
+  return {.clocks = true, .messages = routine, .until = *options.from - beyond_window};
 }
 
 /// Prints what the diagram omits, and which `draw` keys have no effect.

@@ -37,14 +37,14 @@ void RecordFilter::keep(trace::TraceRecord record) {
   if (omitting_.clocks) record.clock = std::vector<std::uint64_t>();
   if (sieve_)
     sieve_->add(record);
-  else if (omitting_.messages == Omission::Messages::routine)
+  else if (omitting_.is_of_quiet_periods())
     routine_.add(trace_, std::move(record));
   else if (omitting_.messages == Omission::Messages::none || !message_in(record))
     trace_.records.push_back(std::move(record));
 }
 
 Omission RecordFilter::omitted() const {
-  if (omitting_.messages == Omission::Messages::routine && !routine_messages()) return {.clocks = omitting_.clocks};
+  if (omitting_.is_of_quiet_periods() && !routine_messages()) return {.clocks = omitting_.clocks};
   return omitting_;
 }
 

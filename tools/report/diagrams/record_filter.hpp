@@ -17,13 +17,19 @@ namespace orrery::tools {
 struct Omission {
   enum class Messages : std::uint8_t {
     none,
-    routine,       ///< see routine_traffic.hpp
-    all_but_load,  ///< see load_sieve.hpp
+    routine,        ///< see routine_traffic.hpp
+    all_but_state,  ///< likewise, with QuietPeriods::keep_only_state
+    all_but_load,   ///< see load_sieve.hpp
     all
   };
 
   bool clocks = false;  ///< the vector clocks, which take most of the memory in a large cluster
   Messages messages = Messages::none;
+  trace::TraceTime until = std::numeric_limits<trace::TraceTime>::max();  ///< routine traffic is kept from then on
+
+  [[nodiscard]] bool is_of_quiet_periods() const {
+    return messages == Messages::routine || messages == Messages::all_but_state;
+  }
 };
 
 /// How much of a run is recorded.
@@ -40,7 +46,10 @@ struct RecordLimits {
 class RecordFilter {
  public:
   /// Appends to `trace`, which must outlive the filter.
-  RecordFilter(trace::TraceFile& trace, const RecordLimits& limits) : trace_(trace), limits_(limits) {}
+  RecordFilter(trace::TraceFile& trace, const RecordLimits& limits)
+      : trace_(trace),
+        limits_(limits),
+        routine_({limits.omit.until, limits.omit.messages == Omission::Messages::all_but_state}) {}
 
   void add(trace::TraceRecord record);
   [[nodiscard]] Omission omitted() const;

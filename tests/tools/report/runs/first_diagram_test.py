@@ -299,6 +299,18 @@ class LongRuns(DiagramTest):
         text = self.assert_shows(file, "RequestVote T2", f'of {self.statistic(file, "messages.sent")} messages')
         self.assertEqual(text, self.slides(file, "--view", "sequence"))  # a named view gets all records
 
+    def test_a_view_draws_the_same_from_the_records_that_it_keeps_as_from_a_trace(self):
+        file = self.directory / "long.json"
+        file.write_text(json.dumps({
+            "name": "A slow recovery under load", "duration": "40s",
+            "system": {"kind": "raft", "nodes": 3, "max_entries_per_append": 1, "max_entries_in_flight": 1},
+            "network": {"latency": "2ms"}, "workload": [{"kind": "kv", "clients": 2, "rate": "150/s"}],
+            "faults": [{"at": "5s", "crash": "leader", "for": "3s"}]}))
+        self.orrery("run", file, "--trace", "long.jsonl")
+        for options in (["--view", "timeline"], ["--view", "space-time", "--from", "20s", "--to", "20.1s"]):
+            with self.subTest(options):
+                self.assertEqual(self.slides(file, *options), self.slides("long.jsonl", *options))
+
     @slow
     def test_a_lesson_fits_in_memory_although_its_question_is_long_after_the_violation(self):
         self.orrery("catalogue", TESTS.parent / "scenarios/cluster/disk-fills.json#hovering", "--for", "readers",

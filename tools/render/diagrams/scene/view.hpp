@@ -26,6 +26,7 @@ struct View {
   bool of_samples = false;          ///< plot: uses all samples of the statistic `x`, not summaries of `y`
   bool shows_consequences = false;  ///< the run should continue after a violation
   bool needs_clocks = false;        ///< it reads the vector clocks of records
+  bool draws_only_state = false;    ///< besides key events: roles, statuses, intervals and operations
   bool decodes_packets = false;     ///< it gets the requests of unmodified binaries as their messages
 };
 

@@ -75,6 +75,7 @@ extern const View history_view{.name = "history",
                                .help = "the clients' operations and their outcomes, faults as bands",
                                .takes = " from to messages nodes ",
                                .scenes = history_scenes,
-                               .shows_consequences = true};
+                               .shows_consequences = true,
+                               .draws_only_state = true};
 
 }  // namespace orrery::diagrams

@@ -158,7 +158,7 @@ std::vector<Scene> space_time_scenes(const ViewInput& input) {
     scenes.back().caption.push_back(time_text(rest) + " more on further pages");
   if (pages.size() == 1 && pages.front().flights.size() < flights.size())
     scenes.front().note = fmt::format("{} of {} messages; --pages 2 shows more", pages.front().flights.drawn.size(),
-                                      input.model.flights.size());
+                                      input.model.flights.size() + input.model.messages_dropped.value_or(0));
   return scenes;
 }
 

@@ -124,6 +124,7 @@ extern const View timeline_view{
     .help = "roles, failures, nodes' beliefs and operations as bars, with time running to the right",
     .takes = " from to nodes ",
     .scenes = timeline_scenes,
-    .shows_consequences = true};
+    .shows_consequences = true,
+    .draws_only_state = true};
 
 }  // namespace orrery::diagrams
