@@ -16,7 +16,6 @@ namespace {
 using TokenPoint = Circle<std::uint64_t>::Point;
 
 constexpr std::uint64_t token_sign = std::uint64_t{1} << 63;
-constexpr std::uint64_t tokens_max = 67'108'864;
 
 std::uint64_t place_of_token(std::int64_t token) { return static_cast<std::uint64_t>(token) ^ token_sign; }
 
@@ -30,9 +29,9 @@ std::int64_t cassandra_token(std::string_view key) {
 
 std::vector<TokenPoint> CassandraRules::points(const Members& members) const {
   if (num_tokens == 0) throw PlacementError("a Cassandra ring with 0 tokens per node: expected at least 1");
-  if (members.weight_sum() * num_tokens > static_cast<double>(tokens_max))
+  if (members.weight_sum() * num_tokens > static_cast<double>(Ring::points_max))
     throw PlacementError(fmt::format("weights of {:.6g} in all take {:.6g} tokens: expected at most {}",
-                                     members.weight_sum(), members.weight_sum() * num_tokens, tokens_max));
+                                     members.weight_sum(), members.weight_sum() * num_tokens, Ring::points_max));
   std::vector<TokenPoint> points;
   for (const Slot slot : members.live()) {
     const Member& member = members[slot];

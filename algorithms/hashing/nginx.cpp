@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/hashing/hash.hpp"
+#include "algorithms/hashing/ring.hpp"
 
 namespace orrery::hashing {
 namespace {
@@ -15,7 +16,6 @@ namespace {
 using NginxPoint = Circle<std::uint32_t>::Point;
 
 constexpr std::uint64_t nginx_points_each = 160;
-constexpr std::uint64_t nginx_points_max = 67'108'864;
 
 /// Host, zero byte, port. nginx treats the text after the last colon as the port if it is all digits.
 std::string hashed_name(std::string_view server) {
@@ -40,9 +40,9 @@ std::array<char, 4> little_endian(std::uint32_t value) {
 std::vector<NginxPoint> NginxRules::points(const Members& members) const {
   members.require_whole_weights(algorithm);
   const double total = members.weight_sum() * static_cast<double>(nginx_points_each);
-  if (total > static_cast<double>(nginx_points_max))
+  if (total > static_cast<double>(Ring::points_max))
     throw PlacementError(fmt::format("weights of {:.6g} in all take {:.6g} points on nginx's ring: expected at most {}",
-                                     members.weight_sum(), total, nginx_points_max));
+                                     members.weight_sum(), total, Ring::points_max));
   std::vector<NginxPoint> points;
   points.reserve(static_cast<std::size_t>(total));
   for (const Slot slot : members.live()) {

@@ -56,8 +56,8 @@ struct RingPoint {
 class Ring {
  public:
   static constexpr std::string_view algorithm = "ring";
-  /// Of all members: they and the index over them take two gigabytes.
-  static constexpr std::uint64_t points_max = std::uint64_t{1} << 26;
+  /// Of all members, also on the rings of nginx and Cassandra. Envoy has the same limit.
+  static constexpr std::uint64_t points_max = 8'388'608;
 
   /// Throws PlacementError as Members does, for no points, or for more than points_max. Complexity: linear in the
   /// number of points.

@@ -24,6 +24,13 @@ bool has_role(const FaceBox& box) {
   return face != nullptr && face->role == role;
 }
 
+/// The option that sets the size of the algorithm's ring or table, if it has one.
+const char* size_option(Algorithm algorithm) {
+  if (algorithm == Algorithm::ring) return "vnodes";
+  if (algorithm == Algorithm::cassandra) return "num_tokens";
+  return algorithm == Algorithm::maglev ? "table_size" : "algorithm";
+}
+
 Parts bind(const SystemSetup& setup) {
   auto config = std::make_shared<Config>();
   config->options = read_options<Options>(option_specs(), setup.options);
@@ -46,8 +53,7 @@ Parts bind(const SystemSetup& setup) {
   try {
     (void)config->make(members, 0);
   } catch (const hashing::PlacementError& error) {
-    const bool maglev = config->options.algorithm == Algorithm::maglev;
-    throw OptionError(maglev ? "table_size" : "algorithm", error.what());
+    throw OptionError(size_option(config->options.algorithm), error.what());
   }
 
   Parts parts;

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/hashing/commands.hpp"
+#include "algorithms/hashing/ring.hpp"
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/lost.hpp"
 #include "algorithms/kv/operations.hpp"
@@ -60,6 +61,15 @@ std::optional<HistoryCall> call_of(const Message& command) {
   return hashing::is_command(command) ? hashing::history_call(command) : kv::history().call(command);
 }
 
+void check_ring_size(const Config& config) {
+  double points = 0;
+  for (const NodeId node : config.storage())
+    points += static_cast<double>(config.per_node[node.value].weight.parts_per_billion) / 1e9 * config.options.vnodes;
+  if (points > static_cast<double>(hashing::Ring::points_max))
+    throw OptionError("vnodes", fmt::format("the nodes would take {:.0f} points, and a ring has at most {}", points,
+                                            hashing::Ring::points_max));
+}
+
 Parts bind(const SystemSetup& setup) {
   auto config = std::make_shared<Config>();
   config->options = read_options<Options>(option_specs(), setup.options);
@@ -81,6 +91,7 @@ Parts bind(const SystemSetup& setup) {
     config->zones.push_back(setup.zone_of(node));
     check_options(config->per_node.emplace_back(read_options<Options>(option_specs(), setup.options_of(node))));
   }
+  check_ring_size(*config);
 
   Parts parts;
   const std::shared_ptr<const Config> shared = config;

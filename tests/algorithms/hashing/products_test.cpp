@@ -150,7 +150,7 @@ TEST_CASE("weights that a product can't have are refused") {
         "the weight of b is 1.5: twemproxy takes whole numbers alone");
   CHECK(promises::error_of([] {
           Nginx({{"a", "", 1e9}});
-        }) == "weights of 1e+09 in all take 1.6e+11 points on nginx's ring: expected at most 67108864");
+        }) == "weights of 1e+09 in all take 1.6e+11 points on nginx's ring: expected at most 8388608");
   CHECK(promises::error_of([] {
           Twemproxy({{"a", "", 1}, {"a:11211", "", 1}});
         }) ==

@@ -188,22 +188,22 @@ TEST_CASE("what can't be is refused, and the ring is as it was") {
   CHECK(trouble_of([&] { ring.add({"n1", "", 1}); }) == "the node n1 is listed twice");
   CHECK(trouble_of([&] {
           ring.add({"x", "", 1e300});
-        }) == "the weight of x is 1e+300: it would take 1.6e+302 points, and a ring has at most 67108864");
+        }) == "the weight of x is 1e+300: it would take 1.6e+302 points, and a ring has at most 8388608");
   CHECK(trouble_of([&] {
-          ring.add({"x", "", 419'430});
-        }) == "x would take 67108800 points and the others have 480: a ring has at most 67108864");
+          ring.add({"x", "", 52'428});
+        }) == "x would take 8388480 points and the others have 480: a ring has at most 8388608");
   for (const double weight : {-1.0, 0.0, std::nan(""), HUGE_VAL}) {
     const std::string said = fmt::format(" is {}: expected a finite number above 0", weight);
     CHECK(trouble_of([&] { ring.reweight(0, weight); }) == "the weight of n0" + said);
     CHECK(trouble_of([&] { ring.add({"x", "", weight}); }) == "the weight of x" + said);
   }
   CHECK(trouble_of([&] { ring.reweight(0, 1e300); }) ==
-        "the weight of n0 is 1e+300: it would take 1.6e+302 points, and a ring has at most 67108864");
-  CHECK(trouble_of([&] { ring.reweight(0, 419'430); }) ==
-        "n0 would take 67108800 points and the others have 320: a ring has at most 67108864");
+        "the weight of n0 is 1e+300: it would take 1.6e+302 points, and a ring has at most 8388608");
+  CHECK(trouble_of([&] { ring.reweight(0, 52'428); }) ==
+        "n0 would take 8388480 points and the others have 320: a ring has at most 8388608");
   CHECK(trouble_of([&] {
-          Ring too_many({{"a", "", 1}, {"b", "", 1}}, {1 << 26, HashKind::xxh64, 0, {}});
-        }) == "b would take 67108864 points and the others have 67108864: a ring has at most 67108864");
+          Ring too_many({{"a", "", 1}, {"b", "", 1}}, {1 << 23, HashKind::xxh64, 0, {}});
+        }) == "b would take 8388608 points and the others have 8388608: a ring has at most 8388608");
   CHECK(ring.members()[0].weight == 1);
   CHECK(ring.members().count() == 3);
   CHECK(trouble_of([&] { (void)ring.members().require("n11"); }) ==
