@@ -54,6 +54,7 @@ class ActionBinder {
     if (place_ == ActionPlace::fault) when();
     action_.is_step = place_ == ActionPlace::step;
     how_long(*spec);
+    check_frequencies();
     naming(*spec);
     machine_fault(*spec);
     return std::move(action_);
@@ -375,6 +376,16 @@ class ActionBinder {
     read_.fail(value,
                fmt::format("{} is not before the time when all faults end, {}{}", sim::text_of(time), sim::text_of(end),
                            plan.calm > Duration(0) ? " (\"duration\" minus \"recovery\")" : ""));
+  }
+
+  void check_frequencies() const {
+    const Duration end = action_.until_time.value_or(binding_.plan.duration - binding_.plan.calm);
+    const Duration span = end - std::max(action_.from, action_.at.value_or(Spread()).upper());
+    if (action_.every && !action_.times) check_frequency(binding_, read_, *at("every"), action_.every->upper(), span);
+    if (action_.interval == Duration(0)) return;
+    const auto load = std::ranges::find(binding_.workloads, action_.workload, &Binding::WorkloadCast::id);
+    check_frequency(binding_, read_, *at("rate"), action_.interval, action_.lasting ? action_.lasting->upper() : span,
+                    load->clients.size());
   }
 
   void how_long(const sim::FaultKind& spec) {

@@ -1,8 +1,11 @@
 // The frame of a plan: what it is called, how long it runs and with which seeds.
+#include <algorithm>
+#include <chrono>
 #include <limits>
 
 #include <fmt/format.h>
 
+#include "sim/run/run.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/meant_values.hpp"
 #include "sim/scenario/variable_length.hpp"
@@ -108,6 +111,18 @@ void bind_times(Binding& binding) {
 }
 
 }  // namespace
+
+void check_frequency(const Binding& binding, const Reader& read, const JsonValue& value, Duration interval,
+                     Duration span, std::size_t sources) {
+  // A longer run may be meant to end early, by "stop" or --until, or to get a higher limit with --events.
+  constexpr Duration span_max = std::chrono::minutes(1);
+  if (interval <= Duration(0) || binding.plan.steps_only) return;
+  span = std::clamp(std::min(span, binding.plan.duration), Duration(0), span_max);
+  const std::uint64_t events = static_cast<std::uint64_t>(span / interval) * sources;
+  if (const std::uint64_t limit = sim::RunLimits().events; events > limit)
+    read.fail(value, fmt::format("this is too frequent: {} times in {}, but a run is limited to {} events", events,
+                                 sim::text_of(span), limit));
+}
 
 void bind_frame(Binding& binding) {
   const JsonValue& root = binding.root;

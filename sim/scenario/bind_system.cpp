@@ -11,6 +11,7 @@
 #include "algorithms/spec/record_checker.hpp"
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
+#include "sim/plan/option_ranges.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/merge.hpp"
 #include "sim/scenario/migration/old_keys.hpp"
@@ -117,9 +118,16 @@ std::optional<OptionValue> read_kind(const Binding& binding, const Reader& read,
   return std::nullopt;
 }
 
+/// Whether the option is the period or the timeout of a timer: a time that is declared to be sensible only above zero.
+bool is_timer(const OptionSpec& spec) {
+  return (spec.kind == OptionKind::duration || spec.kind == OptionKind::range) &&
+         std::ranges::any_of(spec.lower_ends, [](const RangeEnd& end) { return end.amount > 0; });
+}
+
 std::optional<OptionValue> read_option(const Binding& binding, const Reader& read, const OptionSpec& spec,
                                        const JsonValue& value) {
   std::optional<OptionValue> option = read_kind(binding, read, spec, value);
+  if (option && is_timer(spec)) check_frequency(binding, read, value, Duration(sim::extent_of(*option).high));
   if (option && spec.caution != nullptr)
     if (const std::string caution = spec.caution(*option); !caution.empty()) read.warn(value.error(caution));
   return option;

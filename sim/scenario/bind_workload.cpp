@@ -218,6 +218,8 @@ class WorkloadBinder {
       return;
     }
     if (const auto slot = read_slot(read_, *rate, clients)) setup.interval = *slot;
+    check_frequency(binding_, read_, *rate, setup.interval, std::min(setup.until, plan_.duration) - setup.from,
+                    clients);
   }
 
   void job(const JsonValue& workload, sim::StreamSetup& setup) {

@@ -121,6 +121,11 @@ void check_calm(const Binding& binding);
 [[nodiscard]] std::optional<std::vector<NodeId>> known_nodes(const sim::Plan& plan, const sim::Nodes& nodes);
 
 // --- shared by several parts
+/// Fails at `value` if `sources` events in each `interval`, for the time `span`, would by themselves exceed the default
+/// limit on a run's events. An interval of 0 passes.
+void check_frequency(const Binding& binding, const Reader& read, const JsonValue& value, Duration interval,
+                     Duration span = Duration::max(), std::size_t sources = 1);
+
 /// The changes that an object with latency, loss, ... makes to links.
 [[nodiscard]] sim::LinkChange read_link_change(const Reader& read, const JsonValue& object);
 

@@ -35,7 +35,7 @@ std::string wrong_with(const std::string& kind, const std::string& system) {
 TEST_CASE("leases: what fits is taken") {
   CHECK(wrong_with("lease-lock", R"("nodes": 3, "lease": "1s", "renew": "999ms", "acks": 2, "drift_factor": 0.5)")
             .empty());
-  CHECK(wrong_with("redlock", R"("nodes": 5, "quorum": 5, "retry_delay": "0s", "retry_jitter": "1ns")").empty());
+  CHECK(wrong_with("redlock", R"("nodes": 5, "quorum": 5, "retry_delay": "0s", "retry_jitter": "1us")").empty());
 }
 
 TEST_CASE("leases: what can't be is refused, and the message says what would fit") {

@@ -225,5 +225,53 @@ class SampleOfKeys(Commands):
         self.assertIn("at least 20000", self.warnings("ring.json", {"system.vnodes": 5000}))
 
 
+class Runaways(Commands):
+    LIMIT = "this is too frequent: 10000000000 times in 10s, but a run is limited to 100000000 events"
+    LOAD = {"id": "w", "kind": "kv", "clients": 2, "rate": "10/s"}
+
+    def validate(self, status, system=None, **keys):
+        scenario = {"name": "x", "duration": "10s", "system": {"kind": "raft", "nodes": 3} | (system or {}), **keys}
+        (self.directory / "x.json").write_text(json.dumps(scenario))
+        ran = self.call("validate", "x.json", status=status)
+        return ran.stdout + ran.stderr
+
+    def assert_refused(self, place, limit, system=None, **keys):
+        self.assertRegex(self.validate(2, system, **keys), rf"x\.json:1:\d+: {place}: .*{limit}")
+
+    def test_a_timer_of_a_nanosecond_is_refused(self):
+        self.assert_refused("/system/heartbeat", self.LIMIT, {"heartbeat": "1ns"})
+        self.assert_refused("/per_node/n2/heartbeat", self.LIMIT, per_node={"n2": {"heartbeat": "1ns"}})
+        self.assert_refused("/system/heartbeat/pick/1", self.LIMIT, {"heartbeat": {"pick": ["50ms", "1ns"]}})
+        self.validate(0, {"heartbeat": "100ns"})
+
+    @components
+    def test_so_is_one_of_any_other_system(self):
+        for kind, option in (("lease-lock", "renew"), ("swim", "gossip_interval"), ("failover", "ship_every")):
+            with self.subTest(kind):
+                self.assert_refused(f"/system/{option}", self.LIMIT, {"kind": kind, option: "1ns"})
+
+    def test_a_fault_is_refused_unless_it_stops_recurring(self):
+        fault = {"every": "1ns", "crash": "n1", "for": "1ns"}
+        self.assert_refused("/faults/0/every", self.LIMIT, faults=[fault])
+        self.validate(0, faults=[fault | {"times": 3}])
+
+    def test_a_rate_is_refused_unless_it_is_brief(self):
+        rate = {"rate": "1000000000/s"}
+        self.assert_refused("/workload/0/rate", self.LIMIT, workload=[self.LOAD | rate])
+        self.assert_refused("/faults/0/rate", self.LIMIT, workload=[self.LOAD], faults=[{"load": "w"} | rate])
+        self.validate(0, workload=[self.LOAD | rate | {"until": "1ms"}])
+        self.validate(0, workload=[self.LOAD], faults=[{"load": "w", "for": "1ms"} | rate])
+
+    def test_only_the_first_minute_counts(self):
+        self.validate(0, {"heartbeat": "1ms"}, duration="1000h")
+        self.assert_refused("/system/heartbeat", "60000000000 times in 60s", {"heartbeat": "1ns"}, duration="1000h")
+
+    @components
+    def test_sixty_million_ring_points_are_refused(self):
+        for system in ({"kind": "placement", "nodes": 600, "vnodes": 100_000},
+                       {"kind": "sharded-kv", "vnodes": 4000, "weight": 5000}):
+            self.assert_refused("/system/vnodes", "at most 8388608", system)
+
+
 if __name__ == "__main__":
     sys.exit(run_and_summarise())

@@ -445,7 +445,7 @@ TEST_CASE("a run of more events than allowed hangs") {
   const Folder folder;
   const std::string file = folder.write("never.json", R"({
     "name": "Never over", "duration": "10s", "system": {"kind": "echo"},
-    "faults": [{"every": "1ns", "crash": "1 of servers", "for": "1ns"}]
+    "faults": [{"every": "1us", "crash": "1 of servers", "for": "1us"}]
   })");
   const Ran ran = orrery({"run", file, "--events", "5000", "--json"});
   CHECK(ran.status == 1);
