@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,6 +31,14 @@ struct Resource {
   ORRERY_DESCRIBE(Resource, name, value, max_token, writer, pending);
 };
 
+struct ByName {
+  using is_transparent = void;
+  bool operator()(const Resource& a, const Resource& b) const { return a.name < b.name; }
+  bool operator()(const Resource& a, const std::string& b) const { return a.name < b; }
+  bool operator()(const std::string& a, const Resource& b) const { return a < b.name; }
+};
+using Resources = std::set<Resource, ByName>;
+
 struct StorageFace {
   std::uint64_t accepted = 0;  ///< writes, since it was last started
   std::uint64_t fenced = 0;    ///< writes that were refused
@@ -47,12 +56,19 @@ class Storage final : public ProcessOf<Storage, StorageWire> {
 
   [[nodiscard]] StorageFace face() const { return face_; }
 
-  std::vector<Resource> state;  ///< by name
+  Resources state;
 
  private:
+  /// Calls `change` with the resource, which is added if it is new.
+  template <class Change>
+  void update(const std::string& name, Change change);
+  void write_to(Context& context, Resource& resource, NodeId from, const Write& write);
+  void answer_durable(Context& context, Resource& resource, Lsn upto);
+
   bool fencing_;
   std::shared_ptr<const StorageRules> rules_;
   StorageFace face_;
+  std::set<std::string> unsynced_;  ///< the resources that have pending writes
 };
 
 }  // namespace orrery::locking

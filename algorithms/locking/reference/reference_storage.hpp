@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,7 @@ struct Store {
     Lsn record{};
     NodeId client = no_node;
     std::uint64_t round = 0;
+    std::string resource;
   };
   struct Written {
     Token newest{};
@@ -29,6 +31,7 @@ struct Store {
   };
   std::map<std::string, Written> resources;  ///< by name
   std::vector<Unanswered> unanswered;
+  std::set<std::string> touched;  ///< the resources that the last event loaded or wrote, or that had unanswered writes
 };
 
 void step(bool fencing, Store& store, const Event& event, Duties& must);

@@ -115,20 +115,22 @@ TEST_CASE("a corrupt field of a lease client's operation violates its rule") {
 }
 
 TEST_CASE("a corrupt field of the fenced storage violates its rule") {
-  const auto select = [](const Storage& node, const Step&) { return node.state.empty() ? nullptr : &node.state; };
-  check<Storage, std::vector<Resource>>(
-      leases, select,
-      {
-          {"max_token", "lock.fences_older_tokens", [](auto& s) { ++s[0].max_token; }},
-          {"resources.size", "lock.writes_kept", [](auto& s) { s.clear(); }},
-          {"name", "lock.writes_kept", [](auto& s) { s[0].name += "x"; }},
-          {"value", "lock.writes_kept", [](auto& s) { s[0].value += "x"; }},
-          {"writer", "lock.writes_kept", [](auto& s) { s[0].writer = no_node; }},
-          {"pending.size", "lock.writes_kept", [](auto& s) { s[0].pending.clear(); }},
-          {"pending.lsn", "lock.writes_kept", [](auto& s) { ++s[0].pending[0].lsn; }},
-          {"pending.client", "lock.writes_kept", [](auto& s) { s[0].pending[0].client = no_node; }},
-          {"pending.write", "lock.writes_kept", [](auto& s) { ++s[0].pending[0].write.round; }},
-      });
+  const auto select_all = [](const Storage& node, const Step&) { return node.state.empty() ? nullptr : &node.state; };
+  check<Storage, Resources>(leases, select_all, {{"resources.size", "lock.writes_kept", [](auto& s) { s.clear(); }}});
+  const auto select = [](const Storage& node, const Step&) {
+    return node.state.empty() ? nullptr : &*node.state.begin();
+  };
+  check<Storage, Resource>(leases, select,
+                           {
+                               {"max_token", "lock.fences_older_tokens", [](auto& s) { ++s.max_token; }},
+                               {"name", "lock.writes_kept", [](auto& s) { s.name += "x"; }},
+                               {"value", "lock.writes_kept", [](auto& s) { s.value += "x"; }},
+                               {"writer", "lock.writes_kept", [](auto& s) { s.writer = no_node; }},
+                               {"pending.size", "lock.writes_kept", [](auto& s) { s.pending.clear(); }},
+                               {"pending.lsn", "lock.writes_kept", [](auto& s) { ++s.pending[0].lsn; }},
+                               {"pending.client", "lock.writes_kept", [](auto& s) { s.pending[0].client = no_node; }},
+                               {"pending.write", "lock.writes_kept", [](auto& s) { ++s.pending[0].write.round; }},
+                           });
 }
 
 TEST_CASE("a corrupt field of a lock client violates its rule") {
