@@ -23,10 +23,10 @@ void BeliefChecker::on_request(const LockStep& step, std::uint64_t round, const 
   const Question* first = find_where(questions_, [&](const Question& each) { return each.owner == owner; });
   if (first != nullptr && !extends && !config_->independent) owed = first->owed;
   std::erase_if(questions_, [&](const Question& each) {
-    const bool believed =
-        find_where(beliefs_, [&](const Belief& belief) { return belief.owner == each.owner; }) != nullptr;
+    if (each.owner == owner) return true;
     // A new attempt replaces the client's earlier ones. A renewal does not: it may overlap an attempt at another lock.
-    return each.owner == owner || (!extends && each.owner.client == owner.client && !believed);
+    return !extends && each.owner.client == owner.client &&
+           !std::ranges::contains(beliefs_, each.owner, &Belief::owner);
   });
   questions_.push_back({owner, round, extends, owed, {}, {}});
 }
@@ -49,8 +49,12 @@ void BeliefChecker::on_reply(const LockStep& step, const LeaseReply& reply) {
 
 std::uint64_t BeliefChecker::on_began(const LockStep& step, const HoldBegan& began) {
   const bool alone = began.mode == Mode::exclusive;
-  for (const Belief& other : beliefs_) {
-    if (other.lock != began.lock || other.client == step.node || !(other.alone || alone)) continue;
+  end_belief(step.node, began.lock);
+  for (Belief& other : beliefs_) {
+    if (other.lock != began.lock) continue;
+    other.successor.reset();
+    if (!other.alone && !alone) continue;
+    other.successor = {step.node, step.event};
     // A client that is paused, or whose timer is late, does not act. check_not_superseded() covers it when it does.
     const bool acts = !other.asleep && step.world.up(other.client) && !step.world.timer_is_late(other.client);
     step.check(Claim::belief_exclusion, !acts, [&] {
@@ -59,17 +63,10 @@ std::uint64_t BeliefChecker::on_began(const LockStep& step, const HoldBegan& beg
     });
   }
   step.reach(Claim::waited, began.waited > Duration(0) && began.owner.serial > 1);
-  end_belief(step.node, began.lock);
   const Question* question = find_where(questions_, [&](const Question& each) { return each.owner == began.owner; });
   const Duration owed = question == nullptr ? step.now : question->owed;
-  const Belief belief{began.lock, step.node, alone, ++began_, false, began.owner, owed, step.event};
-  beliefs_.push_back(belief);
-  Belief* last = find_where(last_, [&](const Belief& each) { return each.lock == began.lock; });
-  if (last == nullptr)
-    last_.push_back(belief);
-  else
-    *last = belief;
-  return belief.number;
+  beliefs_.push_back({began.lock, step.node, alone, ++began_, false, began.owner, owed, step.event});
+  return began_;
 }
 
 void BeliefChecker::on_lost(const LockStep& step, const HoldLost& lost) {
@@ -102,19 +99,17 @@ void BeliefChecker::after_step(const LockStep& step) {
 void BeliefChecker::check_not_superseded(const LockStep& step) const {
   for (const Belief& belief : beliefs_) {
     if (belief.client != step.node) continue;
-    const Belief* last = find_where(last_, [&](const Belief& each) { return each.lock == belief.lock; });
-    const bool excluded = last->number <= belief.number || !(last->alone || belief.alone);
-    step.check(Claim::belief_exclusion, excluded, [&] {
-      return cited(step.world, {.events = {belief.event, last->event}},
+    step.check(Claim::belief_exclusion, !belief.successor, [&] {
+      return cited(step.world, {.events = {belief.event, belief.successor->event}},
                    "{} acts as if it holds {}, which {} has since acquired", step.node, CitedKey{belief.lock},
-                   last->client);
+                   belief.successor->client);
     });
   }
 }
 
 void BeliefChecker::recall(Remembered& memory) const {
-  for (const Belief& each : beliefs_) memory.note_values("belief", each.number, each.owner, each.asleep, each.owed);
-  for (const Belief& each : last_) memory.note_values("last belief", each.lock, each.number, each.owner);
+  for (const Belief& each : beliefs_)
+    memory.note_values("belief", each.number, each.owner, each.asleep, each.owed, each.successor.has_value());
 }
 
 bool BeliefChecker::believes(NodeId client) const {

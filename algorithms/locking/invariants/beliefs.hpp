@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,10 @@ class BeliefChecker {
   [[nodiscard]] NodeId user_of(const std::string& lock, const WorldView& world) const;
 
  private:
+  struct Successor {
+    NodeId client;
+    std::uint64_t event = 0;  ///< in which its belief began
+  };
   struct Belief {
     std::string lock;
     NodeId client;
@@ -42,6 +47,8 @@ class BeliefChecker {
     Owner owner{};
     Duration owed{};          ///< the true time until which its client has no reason to give it up
     std::uint64_t event = 0;  ///< in which it began
+    /// The client that acquired the lock last, if that was after this belief began and the two cannot share the lock.
+    std::optional<Successor> successor{};
   };
   /// An attempt's last request to take or to extend its lease.
   struct Question {
@@ -57,8 +64,7 @@ class BeliefChecker {
   void check_not_superseded(const LockStep& step) const;
 
   const JudgeConfig* config_;
-  std::vector<Belief> beliefs_;
-  std::vector<Belief> last_;  ///< for each lock, the belief that began last, even if it has ended
+  std::vector<Belief> beliefs_;  ///< those that have not ended
   std::vector<Question> questions_;
   std::uint64_t began_ = 0;
 };

@@ -11,16 +11,14 @@
 namespace orrery::locking {
 
 void GrantChecker::on_granted(const LockStep& step, const Granted& granted) {
-  const NodeId service = service_of(step.node);
-  Grant* before =
-      find_where(grants_, [&](const Grant& grant) { return grant.lock == granted.lock && grant.service == service; });
-  step.check(Claim::server_exclusion, before == nullptr || !before->excludes(granted.owner, step.now), [&] {
-    return cited(step.world, {.events = {before->event}}, "{} grants {} to {} while {} holds it", step.node,
-                 CitedKey{granted.lock}, granted.client, before->holder.client);
+  const auto [at, is_new] = grants_.try_emplace(key_of(step.node, granted.lock));
+  Grant& grant = at->second;
+  step.check(Claim::server_exclusion, is_new || !grant.excludes(granted.owner, step.now), [&] {
+    return cited(step.world, {.events = {grant.event}}, "{} grants {} to {} while {} holds it", step.node,
+                 CitedKey{granted.lock}, granted.client, grant.holder.client);
   });
   const Duration until = granted.lease > Duration(0) ? step.now + granted.lease : Duration::max();
-  if (before == nullptr) before = &grants_.emplace_back();
-  *before = {{granted.owner, until, step.event}, granted.lock, service, step.node};
+  grant = {{granted.owner, until, step.event}, step.node};
   if (granted.token == Token{}) return;
   // A new primary reports the leases that it keeps as grants, with their old tokens.
   spec::Fence<Owner>& fence = tokens_[granted.lock];
@@ -34,51 +32,47 @@ void GrantChecker::on_granted(const LockStep& step, const Granted& granted) {
 
 void GrantChecker::on_extended(const LockStep& step, const Extended& extended) {
   if (replaced(step.node)) return;
-  Grant* grant = find_where(grants_, [&](const Grant& each) {
-    return each.lock == extended.lock && each.service == service_of(step.node) && each.holder == extended.owner;
-  });
-  if (grant != nullptr) grant->until = std::max(grant->until, step.now + extended.lease);
+  Grant* grant = find_value(grants_, key_of(step.node, extended.lock));
+  if (grant != nullptr && grant->holder == extended.owner)
+    grant->until = std::max(grant->until, step.now + extended.lease);
 }
 
 void GrantChecker::on_freed(const LockStep& step, const Freed& freed) {
   const auto* free = step.received<Free>();
   const Owner asked = free == nullptr ? freed.asked : free->owner;
-  const Grant* grant = find_where(
-      grants_, [&](const Grant& each) { return each.lock == freed.lock && each.service == service_of(step.node); });
+  const Key key = key_of(step.node, freed.lock);
+  const Grant* grant = find_value(grants_, key);
   const bool anothers = grant != nullptr && grant->by == step.node && grant->excludes(asked, step.now);
   step.check(Claim::release_frees_own, freed.owner == asked && !anothers, [&] {
     return cited(step.world, "{} releases {} on behalf of {}, but {} holds it", step.node, CitedKey{freed.lock},
                  asked.client, anothers ? grant->holder.client : freed.client);
   });
   // A replaced primary cannot free its successor's grants.
-  if (grant != nullptr && (grant->by == step.node || grant->holder == asked)) end_grant(step.node, freed.lock);
+  if (grant != nullptr && (grant->by == step.node || grant->holder == asked)) grants_.erase(key);
 }
 
 void GrantChecker::on_expired(const LockStep& step, const Expired& expired) {
   step.reach(Claim::lease_expired, true);
-  if (!replaced(step.node)) return end_grant(step.node, expired.lock);
-  // The grant may live on at the successor, but what this server frees from now on is another lease.
-  for (Grant& grant : grants_)
-    if (grant.by == step.node && grant.lock == expired.lock) grant.by = no_node;
+  const auto at = grants_.find(key_of(step.node, expired.lock));
+  if (at == grants_.end()) return;
+  if (!replaced(step.node))
+    grants_.erase(at);
+  else if (at->second.by == step.node)
+    // The grant may live on at the successor, but what this server frees from now on is another lease.
+    at->second.by = no_node;
 }
 
 void GrantChecker::on_takeover(NodeId server) {
   primary_ = server;
   // As a replica, it may have ended leases without reporting it.
-  for (Grant& grant : grants_)
+  for (auto& [key, grant] : grants_)
     if (grant.by == server) grant.by = no_node;
 }
 
 void GrantChecker::recall(Remembered& memory) const {
   memory.note_values("primary", primary_);
-  for (const Grant& each : grants_)
-    memory.note_values("grant", each.lock, each.service, each.holder, each.until, each.by);
+  for (const auto& [key, each] : grants_) memory.note_values("grant", key, each.holder, each.until, each.by);
   for (const auto& [lock, fence] : tokens_) memory.note_values("token", lock, fence.token(), fence.holder());
-}
-
-void GrantChecker::end_grant(NodeId server, const std::string& lock) {
-  const NodeId service = service_of(server);
-  std::erase_if(grants_, [&](const Grant& grant) { return grant.lock == lock && grant.service == service; });
 }
 
 }  // namespace orrery::locking

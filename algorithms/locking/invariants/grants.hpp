@@ -4,7 +4,7 @@
 
 #include <map>
 #include <string>
-#include <vector>
+#include <utility>
 
 #include "algorithms/locking/invariants/claims.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
@@ -27,18 +27,19 @@ class GrantChecker {
  private:
   /// A lease that a service has granted and not ended.
   struct Grant : spec::Tenure<Owner> {
-    std::string lock;
-    NodeId service = no_node;  ///< a server; no_node: all servers form one service
     NodeId by = no_node;
   };
+  /// A service and a lock. The service is a server, or no_node if all servers form one service.
+  using Key = std::pair<NodeId, std::string>;
 
-  [[nodiscard]] NodeId service_of(NodeId server) const { return independent_ ? server : no_node; }
+  [[nodiscard]] Key key_of(NodeId server, const std::string& lock) const {
+    return {independent_ ? server : no_node, lock};
+  }
   /// A replaced primary does not know what its successor has granted or ended, so only its new grants count.
   [[nodiscard]] bool replaced(NodeId server) const { return primary_ != no_node && primary_ != server; }
-  void end_grant(NodeId server, const std::string& lock);
 
   bool independent_;
-  std::vector<Grant> grants_;
+  std::map<Key, Grant> grants_;
   std::map<std::string, spec::Fence<Owner>> tokens_;  ///< by lock
   NodeId primary_ = no_node;                          ///< the server that took over last
 };

@@ -22,17 +22,17 @@ bool refuses_at_once(const Step& step, std::uint64_t round) {
 
 void LastingLeases::begin(const Step& step) {
   // It may give the leases that it recovers from disk their full length again.
-  for (Lasting& lease : leases_)
-    if (lease.at == step.node) lease.until = std::max(lease.until, step.now + lease.length + drift_);
+  for (auto at = leases_.lower_bound({step.node, {}}); at != leases_.end() && at->first.first == step.node; ++at)
+    for (auto& [owner, lease] : at->second) lease.until = std::max(lease.until, step.now + lease.length + drift_);
+  std::erase_if(takes_, [&](const auto& take) { return std::get<0>(take.first) == step.node; });
 }
 
 void LastingLeases::arrive(const Step& step) {
   const Message& message = *step.message;
   if (const auto* take = message.as<SetNx>()) {
     if (refuses_at_once(step, take->round)) return;
-    Lasting& lease = lengthen(step, take->lock, take->owner, take->lease, take->lease);
-    lease.taken = step.now;
-    lease.round = take->round;
+    lengthen(step, take->lock, take->owner, take->lease, take->lease).taken = step.now;
+    takes_.emplace(Request{step.node, step.from, take->round}, take->lock);
   } else if (const auto* request = message.as<Extend>()) {
     extend(step, *request);
   } else if (const auto* free = message.as<Free>()) {
@@ -47,11 +47,12 @@ void LastingLeases::arrive(const Step& step) {
 }
 
 void LastingLeases::extend(const Step& step, const Extend& request) {
-  const Lasting* lease = find(step.node, request.lock, request.owner);
+  const auto* owners = find_value(leases_, {step.node, request.lock});
+  const Lasting* lease = owners == nullptr ? nullptr : find_value(*owners, request.owner);
   const bool in_time = lease != nullptr && step.now <= lease->until;
   if (in_time) lengthen(step, request.lock, request.owner, request.lease, request.lease);
   Extension* copy = find_where(extensions_, [&](const Extension& each) {
-    return each.at == step.node && each.from == step.from && each.round == request.round;
+    return each.round == request.round && each.at == step.node && each.from == step.from;
   });
   if (copy != nullptr) {
     copy->in_time |= in_time;
@@ -63,44 +64,36 @@ void LastingLeases::extend(const Step& step, const Extend& request) {
 
 const Extension* LastingLeases::answer(const Step& step, NodeId to, const LeaseReply& reply) {
   if (reply.status != LeaseStatus::done) return nullptr;
+  if (const auto take = takes_.extract({step.node, to, reply.round})) {
+    // A new holder replaces those whose leases have expired, and recovery from disk does not restore them.
+    std::erase_if(leases_[{step.node, take.mapped()}], [&](const auto& each) { return each.second.until < step.now; });
+    return nullptr;
+  }
   const auto is_asked = [&](const auto& each) {
-    return each.at == step.node && each.from == to && each.round == reply.round;
+    return each.round == reply.round && each.at == step.node && each.from == to;
   };
   if (const Extension* extension = find_where(extensions_, is_asked)) return extension;
   if (const auto at = std::find_if(returned_.begin(), returned_.end(), is_asked); at != returned_.end()) {
     end(*at);
     returned_.erase(at);
-    return nullptr;
   }
-  // A new holder replaces those whose leases have expired, and recovery from disk does not restore them.
-  const Lasting* given = find_where(leases_, [&](const Lasting& lease) {
-    return lease.at == step.node && lease.owner.client == to && lease.round == reply.round;
-  });
-  if (given == nullptr) return nullptr;
-  std::erase_if(leases_, [&, lock = given->lock](const Lasting& lease) {
-    return lease.at == step.node && lease.lock == lock && lease.until < step.now;
-  });
   return nullptr;
-}
-
-Lasting* LastingLeases::find(NodeId at, const std::string& lock, const Owner& owner) {
-  return find_where(leases_,
-                    [&](const Lasting& each) { return each.at == at && each.owner == owner && each.lock == lock; });
 }
 
 Lasting& LastingLeases::lengthen(const Step& step, const std::string& lock, const Owner& owner, Duration length,
                                  Duration left) {
-  Lasting* lease = find(step.node, lock, owner);
-  if (lease == nullptr) lease = &leases_.emplace_back(Lasting{step.node, lock, owner, length, {}, {}, 0});
-  lease->until = std::max(lease->until, step.now + left + drift_);
-  return *lease;
+  Lasting& lease = leases_[{step.node, lock}].try_emplace(owner, Lasting{length}).first->second;
+  lease.until = std::max(lease.until, step.now + left + drift_);
+  return lease;
 }
 
 void LastingLeases::end(const Returned& returned) {
-  std::erase_if(leases_, [&](const Lasting& lease) {
-    return lease.at == returned.at && lease.owner == returned.owner && lease.lock == returned.lock &&
-           lease.taken <= returned.when;
-  });
+  const auto at = leases_.find({returned.at, returned.lock});
+  if (at == leases_.end()) return;
+  auto& owners = at->second;
+  if (const Lasting* lease = find_value(owners, returned.owner); lease != nullptr && lease->taken <= returned.when)
+    owners.erase(returned.owner);
+  if (owners.empty()) leases_.erase(at);
 }
 
 }  // namespace orrery::locking

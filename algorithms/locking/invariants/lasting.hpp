@@ -4,8 +4,10 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <string>
-#include <vector>
+#include <tuple>
+#include <utility>
 
 #include "algorithms/locking/protocol/messages.hpp"
 #include "algorithms/process/claim.hpp"
@@ -14,13 +16,9 @@ namespace orrery::locking {
 
 /// A lease that a server may have.
 struct Lasting {
-  NodeId at = no_node;
-  std::string lock;
-  Owner owner;
   Duration length{};
-  Duration until{};         ///< the latest true time that the server's clock drift allows
-  Duration taken{};         ///< when the server was last asked for it,
-  std::uint64_t round = 0;  ///< and in which round of the client
+  Duration until{};  ///< the latest true time that the server's clock drift allows
+  Duration taken{};  ///< when the server was last asked for it
 };
 /// An extension that has reached a server.
 struct Extension {
@@ -54,17 +52,21 @@ class LastingLeases {
 
  private:
   static constexpr std::size_t arrivals_kept = 64;
+  /// A server and a lock.
+  using Key = std::pair<NodeId, std::string>;
+  /// A server, a client and the client's round.
+  using Request = std::tuple<NodeId, NodeId, std::uint64_t>;
 
-  Lasting* find(NodeId at, const std::string& lock, const Owner& owner);
   Lasting& lengthen(const Step& step, const std::string& lock, const Owner& owner, Duration length, Duration left);
   void extend(const Step& step, const Extend& request);
   /// The client has released the lock and has not requested it since.
   void end(const Returned& returned);
 
   Duration drift_;
-  std::vector<Lasting> leases_;
-  std::deque<Extension> extensions_;  ///< the last few
-  std::deque<Returned> returned_;     ///< likewise
+  std::map<Key, std::map<Owner, Lasting>> leases_;
+  std::multimap<Request, std::string> takes_;  ///< the lock of each SetNx that may still be granted
+  std::deque<Extension> extensions_;           ///< the last few
+  std::deque<Returned> returned_;              ///< likewise
 };
 
 }  // namespace orrery::locking

@@ -3,6 +3,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -42,19 +44,21 @@ class WriteChecker {
   };
   /// The newest write that a resource accepted under one lock. Tokens of different locks are not comparable.
   struct Newest {
-    std::string resource;
-    std::string lock;
     spec::Fence<Owner> fence;
     std::uint64_t number = 0;
     Owner owner;
     std::uint64_t event = 0;  ///< in which the storage accepted the last write of `owner`
   };
+  struct Written {
+    std::string first_lock;  ///< stands in for the lock of an attempt that is no longer known
+    std::map<std::string, Newest> by_lock;
+  };
 
   void check_accepted(const LockStep& step, const Write& write);
 
   std::vector<Arrived> arrived_;
-  std::vector<HeldAttempt> attempts_;  ///< the last few
-  std::vector<Newest> writes_;
+  std::deque<HeldAttempt> attempts_;       ///< the last few
+  std::map<std::string, Written> writes_;  ///< by resource
 };
 
 }  // namespace orrery::locking
