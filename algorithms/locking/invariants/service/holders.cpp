@@ -39,15 +39,17 @@ bool HolderChecker::Lock::is_held_by(NodeId client, Token token) const {
 }
 
 HolderChecker::Lock& HolderChecker::lock(const std::string& key) {
-  const auto at = std::lower_bound(locks_.begin(), locks_.end(), key, [](const Lock& each, const std::string& wanted) {
-    return each.key.compare(wanted) < 0;
-  });
-  if (at != locks_.end() && at->key == key) return *at;
-  return *locks_.insert(at, Lock{key, 1, {}, {}, 0, {}, {}, false});
+  if (Lock* own = find_value(in_use_, key)) return *own;
+  in_use_.insert(idle_.extract(key));
+  return in_use_[key];
+}
+
+void HolderChecker::retire_if_idle(const std::string& key) {
+  if (const Lock& own = lock(key); own.holders.empty() && own.queue.empty()) idle_.insert(in_use_.extract(key));
 }
 
 const HolderChecker::Holder* HolderChecker::find_holder(const std::string& key, kv::SessionId session) const {
-  const Lock* own = find_where(locks_, [&](const Lock& each) { return each.key == key; });
+  const Lock* own = find_value(in_use_, key);
   return own == nullptr ? nullptr : of_session(own->holders, session);
 }
 
@@ -59,7 +61,7 @@ void HolderChecker::on_granted(const TableStep& step, const LockGranted& fact) {
     return;
   }
   check_no_orphan(step, fact.lock, fact.session, fact.place);
-  step.check(TableClaim::only_the_living, std::ranges::find(over_, fact.session) == over_.end(), [&] {
+  step.check(TableClaim::only_the_living, !over_.contains(fact.session), [&] {
     return cited(step.world, "{} is granted {} in a session that has ended", fact.session.client, CitedKey{fact.lock});
   });
   const bool alone = std::none_of(own.holders.begin(), own.holders.end(), [&](const Holder& holder) {
@@ -99,6 +101,7 @@ void HolderChecker::on_queued(const TableStep& step, const LockQueued& fact) {
 
 void HolderChecker::on_left(const LockLeft& fact) {
   std::erase_if(lock(fact.lock).queue, [&](const Waiter& each) { return each.session == fact.session; });
+  retire_if_idle(fact.lock);
 }
 
 void HolderChecker::on_kept(const LockKept& fact) {
@@ -113,6 +116,7 @@ void HolderChecker::on_freed(const TableStep& step, const LockFreed& fact) {
     own.delayed = true;
   }
   std::erase_if(own.holders, [&](const Holder& holder) { return holder.session == fact.session; });
+  retire_if_idle(fact.lock);
 }
 
 void HolderChecker::on_began(const TableStep& step, const HoldBegan& fact) {
@@ -131,7 +135,8 @@ void HolderChecker::on_began(const TableStep& step, const HoldBegan& fact) {
 }
 
 void HolderChecker::on_acquired(const TableStep& step, Token token) const {
-  const bool given = std::ranges::any_of(locks_, [&](const Lock& each) { return each.is_held_by(step.node, token); });
+  const bool given =
+      std::ranges::any_of(in_use_, [&](const auto& each) { return each.second.is_held_by(step.node, token); });
   step.check(TableClaim::taken_in_turn, given, [&] {
     return cited(step.world,
                  "{} reports holding a lock with token {}, which the service has not granted to it or has revoked",
@@ -140,11 +145,11 @@ void HolderChecker::on_acquired(const TableStep& step, Token token) const {
 }
 
 void HolderChecker::check_no_lost_wakeup(const TableStep& step) const {
-  for (const Lock& each : locks_) {
+  for (const auto& [key, each] : in_use_) {
     if (each.queue.empty()) continue;
     step.check(TableClaim::no_lost_wakeup, each.delayed || !each.could_grant(each.queue.front().mode), [&] {
       return cited(step.world, "{} is waiting for {}, which could be granted", each.queue.front().session.client,
-                   CitedKey{each.key});
+                   CitedKey{key});
     });
   }
 }
@@ -162,7 +167,7 @@ void HolderChecker::check_no_orphan(const TableStep& step, const std::string& ke
 bool HolderChecker::waits_for_itself(kv::SessionId session) const {
   std::vector<kv::SessionId> seen{session};
   for (std::size_t i = 0; i < seen.size(); ++i)
-    for (const Lock& each : locks_) {
+    for (const auto& [key, each] : in_use_) {
       const auto self = std::find_if(each.queue.begin(), each.queue.end(),
                                      [&](const Waiter& waiter) { return waiter.session == seen[i]; });
       if (self == each.queue.end()) continue;

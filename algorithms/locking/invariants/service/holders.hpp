@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,7 +32,7 @@ class HolderChecker {
   void on_left(const LockLeft& fact);
   void on_kept(const LockKept& fact);
   void on_freed(const TableStep& step, const LockFreed& fact);
-  void on_expired(kv::SessionId session) { over_.push_back(session); }
+  void on_expired(kv::SessionId session) { over_.insert(session); }
   void on_began(const TableStep& step, const HoldBegan& fact);
   /// A client's operation ends with a lock that has this token.
   void on_acquired(const TableStep& step, Token token) const;
@@ -47,7 +49,6 @@ class HolderChecker {
     std::uint64_t place = 0;
   };
   struct Lock {
-    std::string key;
     std::uint32_t permits = 1;
     std::vector<Holder> holders;
     std::vector<Waiter> queue;
@@ -61,14 +62,17 @@ class HolderChecker {
     [[nodiscard]] bool is_held_by(NodeId client, Token token) const;
   };
 
-  /// Adds the lock if it is new.
+  /// Moves the lock to `in_use_`, or adds it there if it is new.
   Lock& lock(const std::string& key);
+  /// Moves the lock to `idle_` if nobody holds it or waits for it.
+  void retire_if_idle(const std::string& key);
   void check_no_orphan(const TableStep& step, const std::string& key, kv::SessionId session, std::uint64_t place);
   [[nodiscard]] bool waits_for_itself(kv::SessionId session) const;
 
   const LockOptions* options_;
-  std::vector<Lock> locks_;          ///< sorted by key
-  std::vector<kv::SessionId> over_;  ///< expired sessions
+  std::map<std::string, Lock> in_use_;
+  std::map<std::string, Lock> idle_;  ///< kept for their tokens and delays, and never scanned
+  std::set<kv::SessionId> over_;      ///< expired sessions
 };
 
 }  // namespace orrery::locking

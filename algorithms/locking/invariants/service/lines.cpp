@@ -18,11 +18,7 @@ void Lines::read_log(const raft::State& server) {
   read = server.applied_index;
 }
 
-Asked* Lines::find_asked(kv::SessionId session) {
-  const auto at = std::lower_bound(asked.begin(), asked.end(), session,
-                                   [](const Asked& each, kv::SessionId wanted) { return each.session < wanted; });
-  return at != asked.end() && at->session == session ? &*at : nullptr;
-}
+Asked* Lines::find_asked(kv::SessionId session) { return find_value(asked, session); }
 
 Lines::Found Lines::find_waiting(kv::SessionId session, kv::Serial serial) {
   for (Line& line : lines)
@@ -45,19 +41,15 @@ void Lines::end(kv::SessionId session) {
 void Lines::take_in(const kv::Request& request, raft::LogIndex index) {
   const std::string* lock = lock_of(request.command);
   if (lock == nullptr) return;
-  Asked* last = find_asked(request.session);
-  if (last == nullptr) {
-    const auto at =
-        std::find_if(asked.begin(), asked.end(), [&](const Asked& each) { return request.session < each.session; });
-    last = &*asked.insert(at, Asked{request.session, {}, {}, {}, {}, false, 0});
-  }
-  if (request.serial >= last->serial) last->index = index;
-  if (request.serial <= last->serial) return;  // a duplicate
-  last->serial = request.serial;
-  last->lock = *lock;
-  last->answered = false;
-  last->left = 0;
-  if (const auto* create = request.command.as<Create>()) last->mode = create->mode;
+  Asked& last = asked[request.session];
+  last.session = request.session;
+  if (request.serial >= last.serial) last.index = index;
+  if (request.serial <= last.serial) return;  // a duplicate
+  last.serial = request.serial;
+  last.lock = *lock;
+  last.answered = false;
+  last.left = 0;
+  if (const auto* create = request.command.as<Create>()) last.mode = create->mode;
 
   const auto* take = request.command.as<Take>();
   if (take == nullptr && request.command.as<Drop>() == nullptr) return;
@@ -66,7 +58,7 @@ void Lines::take_in(const kv::Request& request, raft::LogIndex index) {
                    ? nullptr
                    : find_where(line->places, [&](const Place& place) { return place.session == request.session; });
   if (take != nullptr) {
-    last->mode = take->mode;
+    last.mode = take->mode;
     if (line == nullptr) line = &lines.emplace_back(Line{*lock, {}});
     if (own == nullptr) {
       line->places.push_back({request.session, request.serial, take->mode, take->permits, true, 0, 0});
@@ -75,7 +67,7 @@ void Lines::take_in(const kv::Request& request, raft::LogIndex index) {
       own->waits = true;
     }
   } else if (own != nullptr) {
-    last->left = own->dropped > 0 ? own->count : 0;
+    last.left = own->dropped > 0 ? own->count : 0;
     ++own->dropped;
     if (own->count <= 1)
       leave(*line, *own);

@@ -4,8 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "algorithms/kv/wire.hpp"
@@ -45,13 +45,13 @@ struct Asked {
 };
 
 struct Lines {
-  std::vector<Line> lines;   ///< the queues that are not empty
-  std::vector<Asked> asked;  ///< by session
-  raft::LogIndex read{};     ///< the log has been read up to here
+  std::vector<Line> lines;  ///< the queues that are not empty
+  std::map<kv::SessionId, Asked> asked;
+  raft::LogIndex read{};  ///< the log has been read up to here
 
   /// Processes the entries that a server has applied and that have not been seen before.
   void read_log(const raft::State& server);
-  /// Null if it has asked for nothing. Valid until the next read_log().
+  /// Null if it has asked for nothing.
   [[nodiscard]] Asked* find_asked(kv::SessionId session);
   /// The Take that this reply answers, if it is the first reply; otherwise null.
   struct Found {

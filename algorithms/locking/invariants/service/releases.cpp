@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "algorithms/locking/invariants/find_where.hpp"
 #include "algorithms/locking/invariants/service/requests.hpp"
 #include "algorithms/process/cited_evidence.hpp"
 
@@ -22,13 +23,15 @@ void ReleaseChecker::on_request(const TableStep& step, const kv::Request& reques
   if (again) return;
   std::erase_if(given_back_,
                 [&](const GivenBack& each) { return each.session == request.session && each.lock == key; });
+  take_outstanding(request.session, key);
   const auto* holder = holders.find_holder(key, request.session);
   given_back_.push_back({request.session, key, holder == nullptr ? 0 : holder->count, true, false});
 }
 
 void ReleaseChecker::on_freed(const TableStep& step, const LockFreed& fact) {
   const auto is_theirs = [&](const GivenBack& each) { return each.session == fact.session && each.lock == fact.lock; };
-  const bool wanted = fact.expired || std::any_of(given_back_.begin(), given_back_.end(), is_theirs);
+  const bool wanted =
+      take_outstanding(fact.session, fact.lock) || fact.expired || std::ranges::any_of(given_back_, is_theirs);
   step.check(TableClaim::release_frees_own, wanted && fact.asked == fact.session, [&] {
     return cited(step.world, "{} releases {}, which {} holds", fact.asked.client, CitedKey{fact.lock},
                  fact.session.client);
@@ -39,6 +42,7 @@ void ReleaseChecker::on_freed(const TableStep& step, const LockFreed& fact) {
 
 void ReleaseChecker::on_expired(kv::SessionId session) {
   std::erase_if(given_back_, [&](const GivenBack& each) { return each.session == session; });
+  outstanding_.erase(session);
 }
 
 void ReleaseChecker::on_finish(const TableStep& step, Outcome outcome, const HolderChecker& holders) {
@@ -53,7 +57,14 @@ void ReleaseChecker::on_finish(const TableStep& step, Outcome outcome, const Hol
                    CitedKey{each.lock}, holder->token.value);
     });
   }
-  std::erase_if(given_back_, [](const GivenBack& each) { return !each.current && each.freed; });
+  for (const GivenBack& each : given_back_)
+    if (!each.current && !each.freed) outstanding_[each.session].insert(each.lock);
+  std::erase_if(given_back_, [](const GivenBack& each) { return !each.current; });
+}
+
+bool ReleaseChecker::take_outstanding(kv::SessionId session, const std::string& lock) {
+  auto* locks = find_value(outstanding_, session);
+  return locks != nullptr && locks->erase(lock) > 0;
 }
 
 }  // namespace orrery::locking

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,7 +34,12 @@ class ReleaseChecker {
     bool freed = false;
   };
 
-  std::vector<GivenBack> given_back_;  ///< until the operation has ended and the lock is freed
+  /// Returns whether the release was outstanding, which it no longer is.
+  bool take_outstanding(kv::SessionId session, const std::string& lock);
+
+  std::vector<GivenBack> given_back_;  ///< until the operation has ended
+  /// The locks that were not freed by the end of the operation. The request may still arrive.
+  std::map<kv::SessionId, std::set<std::string>> outstanding_;
 };
 
 }  // namespace orrery::locking

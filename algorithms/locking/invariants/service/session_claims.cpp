@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -87,7 +88,7 @@ struct ReportedGrant {
 struct SessionGhost {
   std::vector<LivenessSignal> keepalives;  ///< the last of each requester
   std::vector<OpenSession> open;
-  std::vector<kv::SessionId> over;  ///< ended sessions; a reply to Open may still be repeated
+  std::set<kv::SessionId> over;  ///< ended sessions; a reply to Open may still be repeated
   std::vector<ClientSession> clients;
   std::vector<ReportedGrant> grants;
   News news;
@@ -219,8 +220,7 @@ void SessionJudge::note_answer(const kv::Reply& reply) {
   OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == keepalive->session; });
   if (open != nullptr)
     open->answered = std::max(open->answered, keepalive->said);
-  else if (keepalive->asker == keepalive->session &&
-           std::find(ghost.over.begin(), ghost.over.end(), keepalive->session) == ghost.over.end())
+  else if (keepalive->asker == keepalive->session && !ghost.over.contains(keepalive->session))
     ghost.open.push_back({keepalive->session, keepalive->said, keepalive->said});
 }
 
@@ -279,7 +279,7 @@ void SessionJudge::judge_fact(const Step& step, const Message& fact, Verdicts& v
       });
   } else if (const auto* over = fact.as<SessionExpired>()) {
     const OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == over->session; });
-    ghost.over.push_back(over->session);
+    ghost.over.insert(over->session);
     if (open == nullptr) return;
     const LockOptions& options = options_of(over->client);
     // A leader's clock may be as fast as the assumption allows.

@@ -31,7 +31,7 @@ class ServiceStep {
     if (const auto* key = command.as<Remove>()) return {asker, remove(*key), frees_what_is_owned};
     if (const auto* wanted = command.as<Own>()) return {asker, own(wanted->parent), grants_what_is_free};
     if (const auto* given = command.as<Disown>()) return {asker, disown(given->parent), frees_what_is_owned};
-    if (const auto* flag = command.as<RaiseFlag>()) return {asker, raise(s.nodes[flag->parent]), keys_follow_log};
+    if (const auto* flag = command.as<RaiseFlag>()) return {asker, raise(node_at(flag->parent)), keys_follow_log};
     return {asker, await(command), wakes_who_waits};
   }
 
@@ -74,13 +74,14 @@ class ServiceStep {
       if (ticket->token != Token{}) begin_delay(ticket->take.lock, ticket->take.permits);
       leave(*ticket);
     }
-    for (auto& each : s.nodes) {
-      Node& node = each.second;
+    for (const std::string& name : std::exchange(s.recent, {})) {
+      Node& node = s.nodes.at(name);
+      if (!node.keys.empty() || !node.watches.empty() || node.owner.client != no_node) s.recent.insert(name);
       stop_watching(node, dead);
       while (const ChildKey* key = find_where(node.keys, [&](const ChildKey& one) { return one.session == dead; }))
         remove_key(node, key->created);
       if (node.owner != dead) continue;
-      begin_delay(each.first, 1);
+      begin_delay(name, 1);
       change_owner(node, {no_node});
     }
     return yes();
@@ -168,17 +169,21 @@ class ServiceStep {
 
   // --- A table of keys. It has no notion of locks: it keeps keys in order and notifies watchers of changes.
 
+  Node& node_at(const std::string& name) {
+    s.recent.insert(name);
+    return s.nodes[name];
+  }
   Message create(const Create& wanted) {
-    Node& node = s.nodes[wanted.parent];
+    Node& node = node_at(wanted.parent);
     const ChildKey* had = find_where(node.keys, [&](const ChildKey& each) { return each.session == asker.session; });
     if (wanted.once && had != nullptr) return Message::of(Created{*had});
     if (node.keys.empty() && !node.flag) node.sequence = 0;
     node.keys.push_back({asker.session, wanted.mode, wanted.mark, wanted.permits, next_token(), ++node.sequence});
     return Message::of(Created{node.keys.back()});
   }
-  Message list(const std::string& parent) { return Message::of(Children{s.nodes[parent].keys}); }
+  Message list(const std::string& parent) { return Message::of(Children{node_at(parent).keys}); }
   Message remove(const Remove& which) {
-    Node& node = s.nodes[which.parent];
+    Node& node = node_at(which.parent);
     const ChildKey* key = find_where(node.keys, [&](const ChildKey& each) {
       const bool meant = which.created != Token{} ? each.created == which.created : each.mark == which.mark;
       return meant && each.session == asker.session;
@@ -193,13 +198,13 @@ class ServiceStep {
     wake(node, For::key, created);
   }
   Message own(const std::string& parent) {
-    Node& node = s.nodes[parent];
+    Node& node = node_at(parent);
     const bool delayed = delay_of(parent) != nullptr;
     if (node.owner.client == no_node && !delayed) change_owner(node, asker.session);
     return node.owner == asker.session ? yes(node.index) : Message::of(Busy{node.index, delayed});
   }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): counted references
   Message disown(const std::string& parent) {
-    Node& node = s.nodes[parent];
+    Node& node = node_at(parent);
     if (node.owner != asker.session) {
       stop_watching(node, asker.session);
       return no(Denial::not_held);
@@ -220,15 +225,15 @@ class ServiceStep {
   /// Returns immediately if the awaited change has already happened.
   Message await(const Message& command) {
     if (const auto* gone = command.as<AwaitGone>()) {
-      Node& node = s.nodes[gone->parent];
+      Node& node = node_at(gone->parent);
       if (std::ranges::count(node.keys, gone->created, &ChildKey::created) == 0) return yes();
       node.watches.push_back({asker, For::key, gone->created});
     } else if (const auto* change = command.as<AwaitChange>()) {
-      Node& node = s.nodes[change->parent];
+      Node& node = node_at(change->parent);
       if (node.index != change->index) return yes();
       node.watches.push_back({asker, For::owner});
     } else if (const auto* flag = command.as<AwaitFlag>()) {
-      Node& node = s.nodes[flag->parent];
+      Node& node = node_at(flag->parent);
       if (node.flag) return yes();
       node.watches.push_back({asker, For::flag});
     }

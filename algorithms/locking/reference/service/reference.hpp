@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -58,6 +59,8 @@ struct Service {
   std::map<kv::SessionId, Session> sessions;  ///< the open sessions
   std::vector<Ticket> tickets;                ///< of all locks, in the order of the log
   std::map<std::string, Node> nodes;
+  /// The names that an expiry may concern: those that were in use at the last one, or have been used since.
+  std::set<std::string> recent;
   std::vector<Delay> delays;
   std::uint64_t delays_begun = 0;
   std::uint64_t tokens = 0;  ///< tokens issued; in a table of keys, revisions

@@ -159,7 +159,7 @@ class ServerStep {
     if (expire == nullptr) return;
     for (const reference::Service::Ticket& ticket : truth_.service.tickets)
       if (ticket.asker.session == expire->session) touched_[ticket.take.lock] = Rule::sessions_follow_log;
-    for (const auto& node : truth_.service.nodes) touched_[node.first] = Rule::keys_follow_log;
+    for (const std::string& parent : truth_.service.recent) touched_[parent] = Rule::keys_follow_log;
   }
 
   void start() {
