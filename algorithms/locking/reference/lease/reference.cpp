@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "algorithms/locking/invariants/find_where.hpp"
 #include "algorithms/locking/protocol/records.hpp"
 
 namespace orrery::locking::reference {
@@ -46,8 +47,7 @@ class LessorStep {
                     LeaseReply{request.round, LeaseStatus::elsewhere, {}, s.primary});
     if (s.role != Role::primary) return;
     expire();
-    const auto held = s.leases.find(request.lock);
-    decide(request, held == s.leases.end() ? nullptr : &held->second);
+    decide(request, lease_on(request.lock));
   }
   void decide(const SetNx& request, const Lease* held) {
     must.under(grants_what_is_free);
@@ -84,7 +84,7 @@ class LessorStep {
   }
   void store(Rule rule, const Lease& lease, bool freed) {
     if (freed) {
-      s.leases.erase(lease.lock);
+      remove(lease.lock);
       if (persists()) must.write(rule, LeaseGone{lease.lock});
     } else {
       put(lease);
@@ -93,9 +93,9 @@ class LessorStep {
     await_next_end();
   }
   void expire() {
-    std::erase_if(s.leases, [&](const std::pair<const std::string, Lease>& each) {
-      const bool over = each.second.until <= clock();
-      if (over && persists()) must.write(expires_on_time, LeaseGone{each.first});
+    std::erase_if(s.leases, [&](const Lease& each) {
+      const bool over = each.until <= clock();
+      if (over && persists()) must.write(expires_on_time, LeaseGone{each.lock});
       return over;
     });
     await_next_end();
@@ -103,7 +103,7 @@ class LessorStep {
   void await_next_end() {
     if (s.leases.empty()) return must.release(expiry_timer);
     Duration first = Duration::max();
-    for (const auto& each : s.leases) first = std::min(first, each.second.until);
+    for (const Lease& each : s.leases) first = std::min(first, each.until);
     must.wake_after(expires_on_time, expiry_timer, std::max(first - clock(), Duration(0)));
   }
 
@@ -127,9 +127,9 @@ class LessorStep {
     expire();
     for (const Lessor::Promise& each : s.promises) {
       if (!is_safe(each) || each.client == no_node) continue;
-      const auto now = s.leases.find(each.lease.lock);
+      const Lease* now = lease_on(each.lease.lock);
       const Token token = config.independent ? Token{} : each.lease.token;
-      if (each.must_last && (now == s.leases.end() || now->second.token != each.lease.token))
+      if (each.must_last && (now == nullptr || now->token != each.lease.token))
         must.send_now(answers_when_safe, each.client, LeaseReply{each.round, LeaseStatus::refused, {}, no_node});
       else
         must.send_now(each.rule, each.client, LeaseReply{each.round, LeaseStatus::done, token, no_node});
@@ -150,12 +150,12 @@ class LessorStep {
     for (const JournalRecord& record : journal.records) {
       if (const auto* began = record.content.as<EpochBegan>()) s.epoch = began->epoch;
       if (const auto* kept = record.content.as<LeaseKept>()) put(kept->lease);
-      if (const auto* gone = record.content.as<LeaseGone>()) s.leases.erase(gone->lock);
+      if (const auto* gone = record.content.as<LeaseGone>()) remove(gone->lock);
       if (const auto* all = record.content.as<TableKept>()) adopt(all->table, Duration(0));
     }
     // A monotonic clock does not say how long the server was down.
     if (options.expiry_clock == ExpiryClock::monotonic)
-      for (auto& each : s.leases) each.second.until = clock() + each.second.length;
+      for (Lease& each : s.leases) each.until = clock() + each.length;
     s.boot = static_cast<std::uint64_t>(event.wall.time_since_epoch().count());
     if (persists() || !options.delayed_restart) return open(false);
     must.wake_after(restarts_from_disk, open_timer, options.lease + allowance(options));
@@ -258,18 +258,28 @@ class LessorStep {
     lease.until += by;
     return lease;
   }
+  [[nodiscard]] const Lease* lease_on(const std::string& lock) const {
+    return find_where(s.leases, [&](const Lease& each) { return each.lock == lock; });
+  }
+  void remove(const std::string& lock) {
+    std::erase_if(s.leases, [&](const Lease& each) { return each.lock == lock; });
+  }
   void put(const Lease& lease) {
-    s.leases[lease.lock] = lease;
+    const auto at = std::ranges::lower_bound(s.leases, lease.lock, {}, &Lease::lock);
+    if (at != s.leases.end() && at->lock == lease.lock)
+      *at = lease;
+    else
+      s.leases.insert(at, lease);
     s.last = std::max(s.last, lease.token);
   }
   void adopt(const LeaseTable& all, Duration shift) {
     s.leases.clear();
-    for (const Lease& lease : all.leases) s.leases[lease.lock] = shifted(lease, shift);
+    for (const Lease& lease : all.leases) put(shifted(lease, shift));
     s.last = all.last;
   }
   [[nodiscard]] LeaseTable table(Duration shift) const {
     LeaseTable all{{}, s.last};
-    for (const auto& each : s.leases) all.leases.push_back(shifted(each.second, shift));
+    for (const Lease& each : s.leases) all.leases.push_back(shifted(each, shift));
     return all;
   }
 

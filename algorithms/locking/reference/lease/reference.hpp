@@ -5,8 +5,6 @@
 
 #include <array>
 #include <cstdint>
-#include <map>
-#include <string>
 #include <string_view>
 #include <vector>
 
@@ -41,7 +39,7 @@ struct Lessor {
   std::uint64_t epoch = 0;
   std::uint64_t offset = 0;  ///< changes in this epoch
   NodeId primary = no_node;
-  std::map<std::string, Lease> leases;  ///< by lock
+  std::vector<Lease> leases;  ///< by lock
   Token last{};
   Lsn durable{};
   std::vector<Replica> replicas;

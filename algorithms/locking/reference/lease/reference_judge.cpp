@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 #include <utility>
-#include <vector>
 
 #include "algorithms/locking/protocol/lease/lease_server.hpp"
 #include "algorithms/locking/reference/followed.hpp"
@@ -37,11 +36,7 @@ void reference::compare(const Lessor& model, const Step& step, const Duties& mus
   const FieldCheck same(step, must.rules, must.verdicts);
   same(must.governing(), "role", state.role, role);
   same(must.governing(), "epoch", state.epoch, model.epoch);
-  const auto lease_of = [](const auto& entry) -> const Lease& { return entry.second; };
-  if (std::ranges::equal(state.table.leases, model.leases, {}, {}, lease_of)) return;
-  std::vector<Lease> expected(model.leases.size());
-  std::ranges::transform(model.leases, expected.begin(), lease_of);
-  same(must.governing(), "table.leases", state.table.leases, expected);
+  same(must.governing(), "table.leases", state.table.leases, model.leases);
 }
 
 namespace {
