@@ -266,14 +266,16 @@ class ServerStep {
     forget(reply.session, reply.serial);
   }
   void judge_unanswered(LogIndex before) {
-    for (const kv::Asker& asker : server_.asked) {
+    std::erase_if(server_.asked, [&](const kv::Asker& asker) {
       const Carried* carried = truth_.find(asker.session, asker.serial);
-      if (carried == nullptr) continue;
+      if (carried == nullptr) return false;
       check(carried->rule, !carried->is_answered(server_.applied) || carried->is_answered(before), [&] {
         return fmt::format("applies {}, but does not answer request {} from {} with {}", text(carried->cause),
                            asker.serial.value, name(asker.session.client), text(carried->result));
       });
-    }
+      // No later entry answers a waiter whose session has ended.
+      return carried->answered == LogIndex{} && !truth_.service.sessions.contains(asker.session);
+    });
   }
   void judge_look() {
     std::vector<Message> said;
