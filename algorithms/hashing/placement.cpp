@@ -6,24 +6,18 @@
 namespace orrery::hashing {
 
 void ReplicaWalk::offer(Slot slot) {
-  const auto place = std::lower_bound(offered_.begin(), offered_.end(), slot);
-  if (place != offered_.end() && *place == slot) return;
-  offered_.insert(place, slot);
-  if (taken_ == out_.size()) return;
   const std::string& zone = members_[slot].zone;
-  const auto same_zone = [&](Slot other) { return members_[other].zone == zone; };
-  if (!zone.empty() && std::any_of(out_.begin(), out_.begin() + static_cast<std::ptrdiff_t>(taken_), same_zone))
-    passed_over_.push_back(slot);
-  else
-    out_[taken_++] = slot;
-}
-
-std::size_t ReplicaWalk::finish() {
-  for (const Slot slot : passed_over_) {
-    if (taken_ == out_.size()) break;
-    out_[taken_++] = slot;
+  bool has_new_zone = true;
+  for (std::size_t i = 0; i < kept_; ++i) {
+    if (out_[i] == slot) return;
+    if (i < taken_ && has_new_zone && !zone.empty()) has_new_zone = members_[out_[i]].zone != zone;
   }
-  return taken_;
+  const std::size_t place = has_new_zone ? taken_ : kept_;
+  if (place == out_.size()) return;
+  kept_ = std::min(kept_ + 1, out_.size());
+  for (std::size_t i = kept_ - 1; i > place; --i) out_[i] = out_[i - 1];
+  out_[place] = slot;
+  if (has_new_zone) ++taken_;
 }
 
 }  // namespace orrery::hashing

@@ -111,23 +111,21 @@ class ReplicaWalk {
   /// REQUIRES: `members` outlives the walk.
   ReplicaWalk(const Members& members, std::span<Slot> out) : members_(members), out_(out) {}
 
-  /// Takes the member if it has not been offered before. REQUIRES: members holds it.
+  /// Takes the member if it has not been offered before. REQUIRES: members holds it. O(out.size()).
   void offer(Slot slot);
   /// Whether what will be placed is settled: there is room for no more, and no zone can change it.
   [[nodiscard]] bool full() const {
-    const bool every_zone = taken_ == members_.zones();
-    return taken_ == out_.size() || (every_zone && taken_ + passed_over_.size() >= out_.size()) ||
-           offered_.size() == members_.count();
+    return taken_ == out_.size() || (taken_ == members_.zones() && (kept_ == out_.size() || kept_ == members_.count()));
   }
-  /// Fills the rest from those that were passed over for their zone. Returns how many there are in all.
-  std::size_t finish();
+  /// How many replicas there are in `out`.
+  [[nodiscard]] std::size_t finish() const { return kept_; }
 
  private:
+  // `out_` holds the replicas so far: `taken_` of different zones, then those that a member of a new zone may displace.
   const Members& members_;
   std::span<Slot> out_;
-  std::size_t taken_ = 0;      // layout: allow size_t-member, lives for one lookup, never encoded
-  std::vector<Slot> offered_;  ///< ascending
-  std::vector<Slot> passed_over_;
+  std::size_t taken_ = 0;  // layout: allow size_t-member, lives for one lookup, never encoded
+  std::size_t kept_ = 0;   // layout: allow size_t-member, lives for one lookup, never encoded
 };
 
 /// How often a key is hashed anew for its replicas before the rest follow in the order of slots. Of `count` members

@@ -59,6 +59,13 @@ RedisCluster::RedisCluster(const std::vector<Member>& members) : members_(member
   create();
   const std::vector<Slot> live = members_.live();
   if (std::any_of(live.begin(), live.end(), [&](Slot slot) { return members_[slot].weight != 1; })) rebalance();
+  find_ranges();
+}
+
+void RedisCluster::find_ranges() {
+  range_starts_ = {0};
+  for (std::uint32_t hash_slot = 1; hash_slot < hash_slots; ++hash_slot)
+    if (owners_[hash_slot] != owners_[hash_slot - 1]) range_starts_.push_back(hash_slot);
 }
 
 std::uint32_t RedisCluster::hash_slot_of(std::string_view key) {
@@ -73,12 +80,10 @@ std::size_t RedisCluster::lookup(std::string_view key, std::span<Slot> out) cons
   members_.require_some();
   ReplicaWalk walk(members_, out);
   const std::uint32_t first = hash_slot_of(key);
-  Slot last = no_slot;
-  for (std::uint32_t step = 0; step < hash_slots && !walk.full(); ++step) {
-    const Slot owner = owners_[(first + step) % hash_slots];
-    if (owner != last) walk.offer(owner);
-    last = owner;
-  }
+  walk.offer(owners_[first]);
+  const auto next = static_cast<std::size_t>(std::ranges::upper_bound(range_starts_, first) - range_starts_.begin());
+  for (std::size_t step = 0; step < range_starts_.size() && !walk.full(); ++step)
+    walk.offer(owners_[range_starts_[(next + step) % range_starts_.size()]]);
   return walk.finish();
 }
 
@@ -149,6 +154,7 @@ Slot RedisCluster::add(Member member) {
         fmt::format("no node can be added: there are already {} nodes, one for each hash slot", hash_slots));
   const Slot slot = members_.add(std::move(member));
   rebalance();
+  find_ranges();
   return slot;
 }
 
@@ -157,11 +163,13 @@ void RedisCluster::remove(Slot slot) {
   members_.remove(slot);
   // A few slots remain if float32 rounding made the other masters' shares too small.
   if (members_.count() > 0) std::replace(owners_.begin(), owners_.end(), slot, members_.live().front());
+  find_ranges();
 }
 
 void RedisCluster::reweight(Slot slot, double weight) {
   members_.reweight(slot, weight);
   rebalance();
+  find_ranges();
 }
 
 }  // namespace orrery::hashing

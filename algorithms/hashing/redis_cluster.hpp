@@ -55,9 +55,11 @@ class RedisCluster {
   void create();
   /// Redistributes the slots by weight. `leaver` gets none.
   void rebalance(Slot leaver = no_slot);
+  void find_ranges();
 
   Members members_;
   std::vector<Slot> owners_;  ///< by hash slot
+  std::vector<std::uint32_t> range_starts_;  ///< the first hash slot of each range with one owner, ascending
 };
 
 static_assert(Placement<RedisCluster>);

@@ -126,6 +126,29 @@ TEST_CASE("Cassandra: a node has its tokens, more of them by weight, and none th
         }) == "a and b both have token 9: expected each token once");
 }
 
+TEST_CASE("Redis: replicas are the owners of the following hash slots, after each kind of change") {
+  RedisCluster cluster({{"a", "", 1}, {"b", "", 2}, {"c", "", 1}});
+  const auto check_replicas = [&] {
+    for (const std::string_view key : {"k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7"}) {
+      std::vector<Slot> expected;
+      for (std::size_t step = 0; step < cluster.owners().size(); ++step) {
+        const Slot owner = cluster.owners()[(RedisCluster::hash_slot_of(key) + step) % cluster.owners().size()];
+        if (!std::ranges::contains(expected, owner)) expected.push_back(owner);
+      }
+      std::vector<Slot> found(5);
+      found.resize(cluster.lookup(key, found));
+      CHECK(found == expected);
+    }
+  };
+  check_replicas();
+  cluster.add({"d", "", 1});
+  check_replicas();
+  cluster.reweight(0, 3);
+  check_replicas();
+  cluster.remove(1);
+  check_replicas();
+}
+
 TEST_CASE("Redis: a join takes slots from all, a leave gives them back, and a small change of weight moves nothing") {
   RedisCluster cluster(promises::servers(4));
   const std::vector<Slot> before(cluster.owners().begin(), cluster.owners().end());
