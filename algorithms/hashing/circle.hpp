@@ -9,9 +9,9 @@
 #include <concepts>
 #include <cstdint>
 #include <limits>
+#include <numeric>
 #include <span>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "algorithms/hashing/placement.hpp"
@@ -30,17 +30,27 @@ class Circle {
   };
 
   Circle() = default;
-  /// In any order; of equal values the lower slot's comes first. O(p log p). REQUIRES: less than 2^31 points.
-  explicit Circle(std::vector<Point> points) : points_(std::move(points)) {
-    ENSURE(points_.size() < (std::size_t{1} << 31));
-    if (points_.empty()) return;
-    count_ = static_cast<std::uint32_t>(points_.size());
-    std::sort(points_.begin(), points_.end());
-    const auto bits = static_cast<int>(std::bit_width(points_.size()));  // one or two cells a point
+  /// In any order; of equal values the lower slot's comes first. O(p) where points spread evenly, at worst O(p log p).
+  /// REQUIRES: less than 2^31 points.
+  explicit Circle(const std::vector<Point>& points) {
+    ENSURE(points.size() < (std::size_t{1} << 31));
+    if (points.empty()) return;
+    count_ = static_cast<std::uint32_t>(points.size());
+    const auto bits = static_cast<int>(std::bit_width(points.size()));  // one or two cells a point
     shift_ = std::numeric_limits<Value>::digits - bits;
-    first_of_.assign(std::size_t{1} << bits, count_);
-    for (std::uint32_t place = count_; place-- > 0;) first_of_[cell(points_[place].value)] = place;
-    for (std::size_t i = first_of_.size() - 1; i-- > 0;) first_of_[i] = std::min(first_of_[i], first_of_[i + 1]);
+    // A counting sort by cell, which also yields the table. Only points that share a cell are compared.
+    first_of_.resize(std::size_t{1} << bits);
+    for (const Point& point : points) ++first_of_[cell(point.value)];
+    std::partial_sum(first_of_.begin(), first_of_.end(), first_of_.begin());
+    points_.reserve(points.size() + 1);
+    points_.resize(points.size());
+    for (const Point& point : points) points_[--first_of_[cell(point.value)]] = point;
+    auto end = points_.end();
+    for (auto first = first_of_.rbegin(); first != first_of_.rend(); ++first) {
+      const auto begin = points_.begin() + static_cast<std::ptrdiff_t>(*first);
+      if (end - begin > 1) std::sort(begin, end);
+      end = begin;
+    }
     points_.push_back({std::numeric_limits<Value>::max(), points_.front().slot});
   }
 

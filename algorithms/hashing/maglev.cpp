@@ -51,6 +51,7 @@ std::vector<Slot> maglev_table(std::span<const MaglevTurn> turns, std::uint32_t 
     weight_max = std::max(weight_max, turn.weight);
   }
   std::vector<Slot> table(table_size, no_slot);
+  std::vector<std::uint8_t> is_taken(table_size);  // probed ln M times per entry, and fits the cache better
   std::uint32_t filled = 0;
   for (double pass = 1; filled < table_size; ++pass)
     for (std::size_t i = 0; i < turns.size() && filled < table_size; ++i) {
@@ -58,12 +59,12 @@ std::vector<Slot> maglev_table(std::span<const MaglevTurn> turns, std::uint32_t 
       auto& [entry, target] = progress[i];
       if (pass * turn.weight < target) continue;
       target += weight_max;
-      const auto advance = [&, &at = entry] {
-        at = at >= table_size - turn.skip ? at - (table_size - turn.skip) : at + turn.skip;
-      };
-      while (table[entry] != no_slot) advance();
-      table[entry] = turn.slot;
-      advance();
+      const std::uint32_t skip = turn.skip;
+      std::uint32_t at = entry;
+      while (is_taken[at] != 0) at = at >= table_size - skip ? at - (table_size - skip) : at + skip;
+      is_taken[at] = 1;
+      table[at] = turn.slot;
+      entry = at;
       ++filled;
     }
   return table;

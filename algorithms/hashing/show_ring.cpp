@@ -8,6 +8,7 @@ namespace orrery::hashing {
 std::vector<RingArc> arcs_of(const Ring& ring, const std::vector<NodeId>& nodes,
                              const std::vector<std::string>& names) {
   std::vector<RingArc> arcs;
+  arcs.reserve(ring.points().size());
   for (const RingPoint& point : ring.points()) {
     if (!arcs.empty() && arcs.back().end == point.hash) continue;
     const NodeId owner = point.slot < nodes.size() ? nodes[point.slot] : no_node;
@@ -16,7 +17,9 @@ std::vector<RingArc> arcs_of(const Ring& ring, const std::vector<NodeId>& nodes,
     if (owner != no_node) {
       const std::string& name = names[owner.value];
       const bool digit = !name.empty() && name.back() >= '0' && name.back() <= '9';
-      label = fmt::format("{}{}{}", name, digit ? "." : "", point.number);
+      label = name;
+      if (digit) label += '.';
+      label += fmt::format_int(point.number).c_str();
     }
     arcs.push_back({point.hash, owner, std::move(label)});
   }
