@@ -18,17 +18,17 @@ struct Quotient {
   std::uint64_t rest = 0;
 };
 
-/// a * b / by, bit by bit of b, since the product has more bits than a number here. REQUIRES: 0 < by < 2^63; the
-/// quotient is below 2^64.
+/// a * b / by. The product may have more than 64 bits, so b is taken in digits that fit beside a remainder. REQUIRES:
+/// 0 < by < 2^63; the quotient is below 2^64.
 Quotient divided_product(std::uint64_t a, std::uint64_t b, std::uint64_t by) {
+  const int width = std::countl_zero(by);
   Quotient sum;
-  for (auto bit = std::bit_width(b); bit-- > 0;) {
-    const bool adds = ((b >> bit) & 1) != 0;
-    sum = {2 * sum.whole + (adds ? a / by : 0), 2 * sum.rest};
-    for (const std::uint64_t more : {std::uint64_t{0}, adds ? a % by : 0}) {
-      sum.rest += more;
-      if (sum.rest >= by) sum = {sum.whole + 1, sum.rest - by};
-    }
+  for (int shift = (std::bit_width(b | 1U) - 1) / width * width; shift >= 0; shift -= width) {
+    const std::uint64_t digit = (b >> shift) & ((std::uint64_t{1} << width) - 1);
+    const std::uint64_t carried = sum.rest << width;
+    const std::uint64_t added = a % by * digit;
+    sum = {(sum.whole << width) + a / by * digit + carried / by + added / by, carried % by + added % by};
+    if (sum.rest >= by) sum = {sum.whole + 1, sum.rest - by};
   }
   return sum;
 }
@@ -75,13 +75,9 @@ std::uint64_t BoundedLoads::cap(Slot slot, std::uint64_t keys) const {
 }
 
 Slot BoundedLoads::first_with_room(std::string_view key, std::uint64_t keys) const {
-  const Slot first = placement_.lookup(key);
-  if (loads_[first] < cap(first, keys)) return first;
-  std::vector<Slot> order(members().count());
-  order.resize(placement_.lookup(key, order));
-  for (const Slot slot : order)
-    if (loads_[slot] < cap(slot, keys)) return slot;
-  return first;  // only the known mistake can leave no room: caps add up to at least c times the keys
+  // Only the known mistake can leave no room: caps add up to at least c times the keys.
+  const Slot found = first_preferred(placement_, key, [&](Slot slot) { return loads_[slot] < cap(slot, keys); });
+  return found != no_slot ? found : placement_.lookup(key);
 }
 
 Slot BoundedLoads::assign(std::string_view name, std::string_view key) {
@@ -98,6 +94,13 @@ std::optional<Slot> BoundedLoads::find(std::string_view name) const {
   const auto found = by_name_.find(name);
   if (found == by_name_.end()) return std::nullopt;
   return by_arrival_.at(found->second).slot;
+}
+
+std::vector<Slot> BoundedLoads::holders() const {
+  std::vector<Slot> slots;
+  slots.reserve(by_arrival_.size());
+  for (const auto& [arrival, key] : by_arrival_) slots.push_back(key.slot);
+  return slots;
 }
 
 std::vector<Move> BoundedLoads::release(std::string_view name) {

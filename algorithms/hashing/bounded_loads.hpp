@@ -4,6 +4,7 @@
 // hash_balance_factor, there in percent.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -29,6 +30,21 @@ struct BoundedLoadsConfig {
 [[nodiscard]] std::uint64_t load_cap(Ratio factor, std::uint64_t weight_billionths, std::uint64_t sum_billionths,
                                      std::uint64_t keys);
 
+/// The first member in the key's order of preference that `accepts`; no_slot if none does. The order is computed only
+/// about as far as it is needed.
+template <class P, class Accepts>
+[[nodiscard]] Slot first_preferred(const P& placement, std::string_view key, const Accepts& accepts) {
+  if (const Slot holder = placement.lookup(key); accepts(holder)) return holder;
+  std::vector<Slot> order;
+  for (std::size_t seen = 0; seen < placement.members().count(); seen = order.size()) {
+    order.resize(std::min<std::size_t>(2 * seen + 3, placement.members().count()));
+    const std::size_t found = placement.lookup(key, order);
+    for (std::size_t i = seen; i < found; ++i)
+      if (accepts(order[i])) return order[i];
+  }
+  return no_slot;
+}
+
 /// What changed its member, by the name under which it was placed.
 struct Move {
   std::string name;
@@ -49,11 +65,13 @@ class BoundedLoads {
   explicit BoundedLoads(AnyPlacement placement, BoundedLoadsConfig config = {});
 
   /// Places the key and returns its member; one that is placed already stays. Throws PlacementError if there are no
-  /// members, or for more than keys_max keys. O(placement's order of all members) when the first choice is full.
+  /// members, or for more than keys_max keys.
   Slot assign(std::string_view key) { return assign(key, key); }
   /// One of several requests for `key`, each of which is placed under a name of its own: a hot key is many of them.
   Slot assign(std::string_view name, std::string_view key);
   [[nodiscard]] std::optional<Slot> find(std::string_view name) const;
+  /// The member of each key, in the order in which the keys came.
+  [[nodiscard]] std::vector<Slot> holders() const;
   /// Takes away what was placed under this name. With fewer keys the caps fall: members above theirs shed the keys that
   /// came last, each to the first in its order that has room. Returns those moves; nothing happens for a name that is
   /// not placed.

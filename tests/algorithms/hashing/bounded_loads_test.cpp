@@ -135,6 +135,8 @@ TEST_CASE("a key goes to the first in its order with room, and stays there") {
   CHECK(loads.keys() == 500);
   CHECK(told(loads) == std::vector<std::uint64_t>(5, 100));
   CHECK(overflowed > 50);
+  const std::vector<Slot> holders = loads.holders();
+  for (std::size_t i = 0; i < 500; ++i) CHECK(holders.at(i) == loads.find(properties::keys()[i]));
 }
 
 TEST_CASE("a bound that never binds leaves the placement as it is, and moves what it moves") {

@@ -2,8 +2,7 @@
 #include "algorithms/cluster/balancing/protocol/bounded_hash.hpp"
 
 #include <algorithm>
-
-#include <fmt/format.h>
+#include <string>
 
 #include "algorithms/hashing/bounded_loads.hpp"
 #include "algorithms/process/ensure.hpp"
@@ -27,16 +26,10 @@ Slot BoundedHash::pick(const Hosts& hosts, const Occasion& occasion, const hashi
   const auto has_room = [&](Slot slot) {
     return rules.is_below_cap(hosts[slot].active, hashing::load_cap(factor, hosts[slot].weight, sum, hosts.active + 1));
   };
-  const std::string key = fmt::format("k{}", occasion.key);
-  const Slot own = ring.lookup(key);
-  if (may_be_picked(own) && has_room(own)) return own;
-  std::vector<Slot> order(hosts.all.size());
-  const std::size_t found = ring.lookup(key, order);
-  ENSURE(found == order.size());
-  const auto picked =
-      std::find_if(order.begin(), order.end(), [&](Slot slot) { return may_be_picked(slot) && has_room(slot); });
-  ENSURE(picked != order.end());  // the caps of the candidates add up to more than is under way
-  return *picked;
+  const Slot picked = hashing::first_preferred(ring, 'k' + std::to_string(occasion.key),
+                                               [&](Slot slot) { return may_be_picked(slot) && has_room(slot); });
+  ENSURE(picked != hashing::no_slot);  // the caps of the candidates add up to more than is under way
+  return picked;
 }
 
 }  // namespace orrery::balancing
