@@ -9,6 +9,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -108,10 +109,16 @@ std::uint64_t points_of(const Options& options, const NodeOf& member) {
   return hashing::ring_point_count(options.vnodes, billionths(member));
 }
 
-/// What is special about a position. `points`: the hashes and owners that the ring should have, sorted.
-std::string position_text(const std::vector<std::pair<std::uint64_t, std::string>>& points, std::uint64_t hash,
-                          const hashing::Ring& ring) {
-  const auto next = std::lower_bound(points.begin(), points.end(), std::pair(hash, std::string()));
+/// The hashes and owners that a ring should have, sorted.
+using Points = std::vector<std::pair<std::uint64_t, std::string_view>>;
+
+Points::const_iterator first_at_or_after(const Points& points, std::uint64_t hash) {
+  return std::ranges::lower_bound(points, hash, {}, [](const auto& point) { return point.first; });
+}
+
+/// What is special about a position.
+std::string position_text(const Points& points, std::uint64_t hash, const hashing::Ring& ring) {
+  const auto next = first_at_or_after(points, hash);
   if (next == points.end())
     return fmt::format("it lies past the last point, which belongs to {}", points.back().second);
   if (next + 1 != points.end() && next[1].first == next->first)
@@ -284,22 +291,28 @@ void PlacementJudge::judge_owners(const Moment& moment) const {
 void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring) const {
   const Options& options = config_->options;
   // The definition, by other means: all points in one sorted list, and a search in it.
-  std::vector<std::pair<std::uint64_t, std::string>> points;
+  Points points;
+  points.reserve(ring.points().size());
   for (const NodeOf& member : moment.members) {
     const std::string& name = config_->names[member.node.value];
     const std::uint64_t count = points_of(options, member);
-    for (std::uint64_t i = 0; i < count; ++i)
-      points.emplace_back(
-          hashing::circle_hash(options.hash, moment.directory.state.seed, fmt::format("{}-{}", name, i)), name);
+    std::string text = name + '-';
+    for (std::uint64_t i = 0; i < count; ++i) {
+      text.resize(name.size() + 1);
+      text += fmt::format_int(i).c_str();
+      points.emplace_back(hashing::circle_hash(options.hash, moment.directory.state.seed, text), name);
+    }
   }
   std::sort(points.begin(), points.end());
-  std::map<std::string, std::uint64_t> has;
+  const std::vector<NodeId> nodes = config_->nodes_by_slot(ring.members());
+  std::vector<std::uint64_t> counts(config_->names.size());
   for (const hashing::RingPoint& point : ring.points())
-    if (ring.members().holds(point.slot)) ++has[ring.members()[point.slot].name];
+    if (ring.members().holds(point.slot)) ++counts[nodes[point.slot].value];
   for (const NodeOf& member : moment.members) {
     const std::string& name = config_->names[member.node.value];
-    moment.check(Claim::weights, has[name] == points_of(options, member), [&] {
-      return fmt::format("{} has {} points, expected {} for its weight of {} and {} vnodes", name, has[name],
+    const std::uint64_t has = counts[member.node.value];
+    moment.check(Claim::weights, has == points_of(options, member), [&] {
+      return fmt::format("{} has {} points, expected {} for its weight of {} and {} vnodes", name, has,
                          points_of(options, member), static_cast<double>(billionths(member)) / 1e9, options.vnodes);
     });
   }
@@ -307,8 +320,8 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
   for (std::size_t i = 1; i < points.size(); ++i)
     tie = tie || (points[i].first == points[i - 1].first && points[i].second != points[i - 1].second);
   moment.reach(Claim::tie, tie);
-  const auto owner = [&](std::uint64_t hash) -> const std::string& {
-    const auto at = std::lower_bound(points.begin(), points.end(), std::pair(hash, std::string()));
+  const auto owner = [&](std::uint64_t hash) {
+    const auto at = first_at_or_after(points, hash);
     return at == points.end() ? points.front().second : at->second;
   };
   bool past = false;
@@ -329,8 +342,8 @@ void PlacementJudge::judge_ring(const Moment& moment, const hashing::Ring& ring)
   moment.reach(Claim::past_the_last_point, past);
   // Where it is decided: at each point and just behind it.
   for (const auto& [hash, name] : points) {
-    look(hash, [&, whose = &name] { return "the position of a point of " + *whose; });
-    look(hash + 1, [&, whose = &name] { return "the position just after a point of " + *whose; });
+    look(hash, [&, whose = &name] { return fmt::format("the position of a point of {}", *whose); });
+    look(hash + 1, [&, whose = &name] { return fmt::format("the position just after a point of {}", *whose); });
   }
 }
 
@@ -395,8 +408,9 @@ void PlacementJudge::judge_order(const Moment& moment) const {
   std::reverse(members.begin(), members.end());
   const hashing::AnyPlacement other = config_->make(members, moment.directory.state.seed);
   const std::vector<NodeId>& owners = *moment.directory.state.owners;
+  const std::vector<NodeId> nodes = config_->nodes_by_slot(other.members());
   for (std::uint32_t i = 0; i < std::min(config_->options.keys, keys_looked_up_max); ++i) {
-    const NodeId turned = config_->node_called(other.members()[other.lookup(config_->key(i))].name);
+    const NodeId turned = nodes[other.lookup(config_->key(i))];
     moment.check(Claim::order_independent, turned == owners[i], [&] {
       return cited(moment.step.world, "{} belongs to {}, but to {} when the members are listed in a different order",
                    CitedKey{config_->key(i)}, owners[i], turned);
@@ -422,33 +436,33 @@ void PlacementJudge::judge_order(const Moment& moment) const {
 void PlacementJudge::judge_replicas(const Moment& moment) const {
   const hashing::AnyPlacement& placement = moment.directory.placement();
   const hashing::Members& members = placement.members();
-  const auto zone_of = [&](hashing::Slot slot) {
-    return members[slot].zone.empty() ? "of " + members[slot].name : "zone " + members[slot].zone;
-  };
-  std::vector<std::string> zones;
-  for (const hashing::Slot slot : members.live()) zones.push_back(zone_of(slot));
-  std::sort(zones.begin(), zones.end());
-  zones.erase(std::unique(zones.begin(), zones.end()), zones.end());
+  std::map<std::pair<std::string_view, hashing::Slot>, std::size_t> zones;  // a node without a zone is its own
+  std::vector<std::size_t> zone_of(members.slots());
+  for (const hashing::Slot slot : members.live()) {
+    const std::string& zone = members[slot].zone;
+    zone_of[slot] = zones.try_emplace({zone, zone.empty() ? slot : 0}, zones.size()).first->second;
+  }
   const std::size_t wanted = std::min<std::size_t>(config_->options.replicas, members.count());
   std::vector<hashing::Slot> slots(config_->options.replicas);
+  // For each node and zone, the last key that had a replica there.
+  std::vector<std::optional<std::uint32_t>> last_on_node(members.slots());
+  std::vector<std::optional<std::uint32_t>> last_in_zone(zones.size());
   constexpr std::uint32_t looked_at = 500;
   for (std::uint32_t i = 0; i < std::min(looked_at, config_->options.keys); ++i) {
     const std::string key = config_->key(i);
     const std::size_t found = placement.lookup(key, slots);
-    std::vector<hashing::Slot> distinct(slots.begin(), slots.begin() + static_cast<std::ptrdiff_t>(found));
-    std::erase_if(distinct, [&](hashing::Slot slot) { return !members.holds(slot); });
-    std::sort(distinct.begin(), distinct.end());
-    distinct.erase(std::unique(distinct.begin(), distinct.end()), distinct.end());
-    std::vector<std::string> used;
-    used.reserve(distinct.size());
-    for (const hashing::Slot slot : distinct) used.push_back(zone_of(slot));
-    std::sort(used.begin(), used.end());
-    used.erase(std::unique(used.begin(), used.end()), used.end());
+    std::size_t nodes_used = 0;
+    std::size_t zones_used = 0;
+    for (const hashing::Slot slot : std::span(slots).first(found)) {
+      if (!members.holds(slot)) continue;
+      if (std::exchange(last_on_node[slot], i) != i) ++nodes_used;
+      if (std::exchange(last_in_zone[zone_of[slot]], i) != i) ++zones_used;
+    }
     const bool owner_first = found > 0 && slots[0] == placement.lookup(key);
     moment.check(Claim::replicas_distinct,
-                 distinct.size() == wanted && used.size() == std::min(wanted, zones.size()) && owner_first, [&] {
+                 nodes_used == wanted && zones_used == std::min(wanted, zones.size()) && owner_first, [&] {
                    return cited(moment.step.world, "{} has {} replicas on {} nodes in {} zones", CitedKey{key}, found,
-                                distinct.size(), used.size());
+                                nodes_used, zones_used);
                  });
   }
 }
@@ -490,8 +504,11 @@ void PlacementJudge::judge_balance(const Moment& moment) const {
   const auto keys = static_cast<double>(options.keys);
   double chi_square = 0;
   double fair_min = keys;
+  std::optional<double> most;
+  Ratio weight{};  // that `most` was computed for
   for (const NodeOf& member : members) {
-    const auto most = most_keys(member, members, moment.verdicts.is_named(Claim::balance));
+    if (std::exchange(weight, member.weight) != member.weight)
+      most = most_keys(member, members, moment.verdicts.is_named(Claim::balance));
     if (!most) return;
     const auto load = static_cast<double>(loads[member.node]);
     moment.check(Claim::balance, load <= *most, [&] {
@@ -505,11 +522,11 @@ void PlacementJudge::judge_balance(const Moment& moment) const {
   // The arcs of a ring are not chosen fairly; and with fewer keys a node the sum is not spread as its limit supposes.
   if (options.algorithm == Algorithm::ring || fair_min < 50) return;
   const auto nodes = static_cast<std::uint32_t>(members.size());
-  const double most = hashing::chi_square_limit(nodes - 1, 7.0);
-  moment.check(Claim::balance, chi_square <= most, [&] {
+  const double limit = hashing::chi_square_limit(nodes - 1, 7.0);
+  moment.check(Claim::balance, chi_square <= limit, [&] {
     return fmt::format(
         "the keys are spread unevenly: the chi-square statistic over {} nodes is {:.1f}, but the limit is {:.1f}",
-        nodes, chi_square, most);
+        nodes, chi_square, limit);
   });
 }
 

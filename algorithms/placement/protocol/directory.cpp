@@ -86,18 +86,13 @@ void Directory::place_first() {
   find_owners();
 }
 
-NodeId Directory::node_at(hashing::Slot slot) const {
-  const hashing::Members& members = placement().members();
-  return members.holds(slot) ? config_->node_called(members[slot].name) : no_node;
-}
-
 void Directory::find_owners() {
-  std::vector<NodeId> nodes;
-  for (hashing::Slot slot = 0; slot < placement().members().slots(); ++slot) nodes.push_back(node_at(slot));
+  const std::vector<NodeId> nodes = config_->nodes_by_slot(placement().members());
+  const std::vector<hashing::Slot> holders = bounded_ ? bounded_->holders() : std::vector<hashing::Slot>();
   std::vector<NodeId> owners;
   owners.reserve(config_->options.keys);
   for (std::uint32_t i = 0; i < config_->options.keys; ++i) {
-    const hashing::Slot slot = bounded_ ? *bounded_->find(std::to_string(i)) : placement_->lookup(config_->key(i));
+    const hashing::Slot slot = bounded_ ? holders[i] : placement_->lookup(config_->key(i));
     owners.push_back(slot < nodes.size() ? nodes[slot] : no_node);
   }
   state.owners = Cow<std::vector<NodeId>>(std::move(owners));
@@ -221,8 +216,7 @@ void Directory::tell(Context& context, const Cow<std::vector<NodeId>>& before, c
     shown.epoch = state.epoch;
     shown.change = what;
     shown.point = "vnode";
-    std::vector<NodeId> nodes;
-    for (hashing::Slot slot = 0; slot < ring->members().slots(); ++slot) nodes.push_back(node_at(slot));
+    const std::vector<NodeId> nodes = config_->nodes_by_slot(ring->members());
     shown.arcs = hashing::arcs_of(*ring, nodes, config_->names);
     const bool are_weights_equal =
         !state.members.empty() &&
@@ -238,7 +232,8 @@ void Directory::tell(Context& context, const Cow<std::vector<NodeId>>& before, c
       const std::string key = config_->key(i);
       shown.keys.push_back({key, ring->hash(key), (*state.owners)[i]});
       const std::size_t found = ring->lookup(key, holders);
-      for (std::size_t k = 1; k < found; ++k) shown.keys.back().copies.push_back(node_at(holders[k]));
+      for (std::size_t k = 1; k < found; ++k)
+        shown.keys.back().copies.push_back(holders[k] < nodes.size() ? nodes[holders[k]] : no_node);
     }
     for (const auto& [node, load] : loads)
       if (node != no_node) shown.loads.push_back({node, load});

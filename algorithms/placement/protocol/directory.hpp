@@ -81,7 +81,6 @@ class Directory final : public ProcessOf<Directory, DirectoryWire> {
   /// Why it can't be done; empty: it is.
   [[nodiscard]] std::string carry_out(const Message& command);
   void apply(const Change& change);
-  [[nodiscard]] NodeId node_at(hashing::Slot slot) const;
   void find_owners();
   void remember(NodeId client, const Carried& answer);
   void tell(Context& context, const Cow<std::vector<NodeId>>& before, const std::string& what);

@@ -1,6 +1,8 @@
 // What nodes derive from their configuration: the keys, the members and the placement.
 #include "algorithms/placement/protocol/options.hpp"
 
+#include <array>
+#include <charconv>
 #include <string>
 
 namespace orrery::placement {
@@ -11,13 +13,22 @@ bool Config::is_hot(std::uint32_t i) const {
   return hot_of_first(i + std::uint64_t{1}) > hot_of_first(i);
 }
 
-std::string Config::key(std::uint32_t i) const { return 'k' + std::to_string(is_hot(i) ? 0 : i); }
+std::string Config::key(std::uint32_t i) const {
+  std::array<char, 11> text{'k'};
+  return {text.data(), std::to_chars(text.data() + 1, text.data() + text.size(), is_hot(i) ? 0 : i).ptr};
+}
 
 NodeId Config::node_called(std::string_view name) const {
   for (const auto* group : {&servers, &spares})
     for (const NodeId node : *group)
       if (names[node.value] == name) return node;
   return no_node;
+}
+
+std::vector<NodeId> Config::nodes_by_slot(const hashing::Members& members) const {
+  std::vector<NodeId> nodes(members.slots(), no_node);
+  for (const hashing::Slot slot : members.live()) nodes[slot] = node_called(members[slot].name);
+  return nodes;
 }
 
 std::uint64_t Config::session_of_boot(std::uint32_t boot) const {

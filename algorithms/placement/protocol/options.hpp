@@ -91,6 +91,8 @@ struct Config {
   /// What is hashed for request number `i`.
   [[nodiscard]] std::string key(std::uint32_t i) const;
   [[nodiscard]] NodeId node_called(std::string_view name) const;
+  /// The node in each slot of a placement; no_node for a free slot.
+  [[nodiscard]] std::vector<NodeId> nodes_by_slot(const hashing::Members& members) const;
   /// Each boot of an operator is a new session, because it has forgotten the numbers that it used.
   [[nodiscard]] std::uint64_t session_of_boot(std::uint32_t boot) const;
   /// The node as a placement knows it.
