@@ -153,7 +153,7 @@ const Layout* StoreJudge::layout() {
   if (view.empty()) return nullptr;
   Ghost& ghost = ghost_.write();
   if (ghost.layout == nullptr || ghost.stamp != view.stamp()) {
-    ghost.layout = std::make_shared<const Layout>(view, *config_);
+    ghost.layout = layout_of(view, *config_);
     ghost.stamp = view.stamp();
   }
   return ghost.layout.get();
@@ -190,10 +190,8 @@ void StoreJudge::judge(const Step& step, Verdicts& verdicts) {
     } else if (const auto* began = observe->fact.as<ReadBegan>()) {
       const Told* told = ghost.told.find(began->key);
       std::erase_if(ghost.reads, [&](const ReadUnderWay& read) {
-        return read.router == step.node && read.operation + 64 <= began->operation;
-      });
-      std::erase_if(ghost.reads, [&](const ReadUnderWay& read) {
-        return read.router == step.node && read.operation >= began->operation;
+        return read.router == step.node &&
+               (read.operation + 64 <= began->operation || read.operation >= began->operation);
       });
       ghost.reads.push_back({step.node, began->operation, told == nullptr ? Version{} : told->seen});
     } else if (const auto* answered = observe->fact.as<Answered>()) {
@@ -303,20 +301,21 @@ void StoreJudge::judge_view(const Step& step, const View& view, Verdicts& verdic
 
 void StoreJudge::judge_ring(const Step& step, const RingChanged& changed, Verdicts& verdicts) {
   const View& view = view_of_coordinator();
-  const Layout now(View{{view.active.back()}}, *config_);
-  std::vector<std::string> zones;
+  const auto now = newest_layout_of(view, *config_);
+  std::vector<NodeId> zones;
   for (const MemberOf& member : view.active.back().members) zones.push_back(config_->zone_of(member.identity.node));
-  const std::size_t zones_there = count_distinct(std::move(zones));
+  const std::size_t zones_there = count_distinct(zones);
   const std::size_t wanted = std::min<std::size_t>(config_->options.replicas, view.active.back().members.size());
-  for (Segment segment = 0; segment < now.segment_count(); ++segment) {
-    std::vector<NodeId> holders;
-    std::vector<std::string> used;
-    for (const Identity& replica : now.replicas(now.newest(), segment)) {
+  std::vector<NodeId> holders;
+  for (Segment segment = 0; segment < now->segment_count(); ++segment) {
+    holders.clear();
+    zones.clear();
+    for (const Identity& replica : now->replicas(now->newest(), segment)) {
       holders.push_back(replica.node);
-      used.push_back(config_->zone_of(replica.node));
+      zones.push_back(config_->zone_of(replica.node));
     }
-    const std::size_t nodes_used = count_distinct(std::move(holders));
-    const std::size_t zones_used = count_distinct(std::move(used));
+    const std::size_t nodes_used = count_distinct(holders);
+    const std::size_t zones_used = count_distinct(zones);
     check(verdicts, step, Claim::replicas_distinct, nodes_used == wanted && zones_used == std::min(wanted, zones_there),
           [&] {
             return fmt::format(

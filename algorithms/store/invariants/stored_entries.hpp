@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -21,9 +22,9 @@ class StoredEntries {
     if (const auto* born = append.record.as<Born>())
       incarnation_ = born->incarnation;
     else if (const auto* stored = append.record.as<EntryStored>())
-      pending_.push_back({append.lsn, {stored->entry.key}, stored->entry.version});
+      pending_.push_back({append.lsn, append.record, {&stored->entry.key, 1}, stored->entry.version});
     else if (const auto* forgotten = append.record.as<KeysForgotten>())
-      pending_.push_back({append.lsn, forgotten->keys, {}});
+      pending_.push_back({append.lsn, append.record, forgotten->keys, {}});
   }
   /// The node boots, and its write-ahead log ends at `survived`.
   void boot(Lsn survived) {
@@ -64,7 +65,8 @@ class StoredEntries {
   /// A record that is not on disk yet.
   struct Pending {
     Lsn lsn{};
-    std::vector<std::string> keys;
+    Message record;  ///< owns `keys`
+    std::span<const std::string> keys;
     Version version{};  ///< 0: they are forgotten
   };
   Incarnation incarnation_{};

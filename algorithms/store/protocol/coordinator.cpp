@@ -105,19 +105,21 @@ bool Coordinator::alive(const Watched& node, Monotonic now) const {
 
 std::vector<MemberOf> Coordinator::desired(Monotonic now) const {
   std::vector<MemberOf> members;
+  members.reserve(state.nodes.size());
   for (const Watched& node : state.nodes)
     if (node.wanted.member && alive(node, now))
       members.push_back({{node.wanted.node, node.incarnation}, node.wanted.weight});
   // Every zone that is to hold replicas stays one: a zone that goes dark whole keeps its place, and its data is not
   // crowded into the others.
-  std::vector<std::string> wanted;
-  for (const Watched& node : state.nodes)
-    if (node.wanted.member) wanted.push_back(config_->zone_of(node.wanted.node));
-  const std::size_t zones = std::min<std::size_t>(config_->options.replicas, count_distinct(std::move(wanted)));
-  const auto zones_of = [&] {
-    std::vector<std::string> all;
-    for (const MemberOf& member : members) all.push_back(config_->zone_of(member.identity.node));
-    return all;
+  const auto lacks_zone_of = [&](NodeId absent) {
+    std::vector<NodeId> wanted;
+    for (const Watched& node : state.nodes)
+      if (node.wanted.member) wanted.push_back(config_->zone_of(node.wanted.node));
+    std::vector<NodeId> have;
+    have.reserve(members.size());
+    for (const MemberOf& member : members) have.push_back(config_->zone_of(member.identity.node));
+    return !std::ranges::contains(have, config_->zone_of(absent)) &&
+           count_distinct(have) < std::min<std::size_t>(config_->options.replicas, count_distinct(wanted));
   };
   if (!state.view.empty()) {
     for (const MemberOf& member : state.view.active.back().members) {
@@ -125,11 +127,7 @@ std::vector<MemberOf> Coordinator::desired(Monotonic now) const {
         return other.identity.node == member.identity.node;
       });
       if (there) continue;
-      const std::vector<std::string> have = zones_of();
-      const bool lacks_zone =
-          std::find(have.begin(), have.end(), config_->zone_of(member.identity.node)) == have.end() &&
-          count_distinct(have) < zones;
-      if (lacks_zone || members.size() < config_->options.replicas) members.push_back(member);
+      if (members.size() < config_->options.replicas || lacks_zone_of(member.identity.node)) members.push_back(member);
     }
   }
   std::sort(members.begin(), members.end(),
@@ -174,7 +172,7 @@ void Coordinator::decide(Context& context) {
                       {},
                       {},
                       state.view.active.size(),
-                      Layout(View{{state.view.active.back()}}, *config_).replicas_in_one_zone(*config_)};
+                      newest_layout_of(state.view, *config_)->replicas_in_one_zone(*config_)};
   for (const MemberOf& member : state.view.active.back().members)
     if (!holds(before, member)) changed.joined.push_back(member.identity.node);
   for (const MemberOf& member : before)
@@ -198,7 +196,8 @@ void Coordinator::show_ring(Context& context, std::string change) const {
   const std::uint32_t keys = config_->of(config_->coordinator).shown_keys;
   if (keys == 0) return;
   const std::vector<MemberOf>& members = state.view.active.back().members;
-  const hashing::Ring ring = ring_of(state.view.active.back(), *config_);
+  const auto layout = newest_layout_of(state.view, *config_);
+  const hashing::Ring& ring = layout->ring();
   RingShown shown;
   shown.epoch = state.view.stamp().epoch.value;
   shown.change = std::move(change);

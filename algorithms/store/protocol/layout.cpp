@@ -19,6 +19,19 @@ hashing::Ring ring_of(const Configuration& configuration, const Config& config) 
   return hashing::Ring(members, config.ring);
 }
 
+std::shared_ptr<const Layout> layout_of(const View& view, const Config& config) {
+  constexpr std::size_t remembered = 8;
+  auto& recent = config.recent_layouts;
+  for (const auto& [known, layout] : recent)
+    if (known == view) return layout;
+  if (recent.size() == remembered) recent.erase(recent.begin());
+  return recent.emplace_back(view, std::make_shared<const Layout>(view, config)).second;
+}
+
+std::shared_ptr<const Layout> newest_layout_of(const View& view, const Config& config) {
+  return layout_of(View{{view.active.back()}}, config);
+}
+
 Layout::Layout(const View& view, const Config& config)
     : ring_(ring_of(view.active.back(), config)), stride_(config.options.replicas) {
   std::vector<hashing::Ring> rings;
@@ -43,17 +56,9 @@ Layout::Layout(const View& view, const Config& config)
     }
     sets_.push_back(std::move(sets));
   }
-  const auto sorted = [&](std::uint32_t configuration, Segment segment) {
-    const auto all = replicas(configuration, segment);
-    std::vector<Identity> set(all.begin(), all.end());
-    std::sort(set.begin(), set.end());
-    return set;
-  };
-  for (Segment segment = 0; segment < segment_count(); ++segment) {
-    const std::vector<Identity> now = sorted(newest(), segment);
-    for (std::uint32_t i = 0; i < configuration_count(); ++i)
-      sets_[i].unchanged.push_back(i == newest() || sorted(i, segment) == now);
-  }
+  for (std::uint32_t i = 0; i < configuration_count(); ++i)
+    for (Segment segment = 0; segment < segment_count(); ++segment)
+      sets_[i].unchanged.push_back(std::ranges::is_permutation(replicas(i, segment), replicas(newest(), segment)));
 }
 
 Segment Layout::segment_of(std::string_view key) const {

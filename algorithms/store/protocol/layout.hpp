@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,8 @@ class Layout {
 
   [[nodiscard]] Segment segment_count() const { return static_cast<Segment>(ends_.size()); }
   [[nodiscard]] Segment segment_of(std::string_view key) const;
+  /// Of the newest configuration.
+  [[nodiscard]] const hashing::Ring& ring() const { return ring_; }
   /// Active configurations, oldest first; the last is the newest.
   [[nodiscard]] std::uint32_t configuration_count() const { return static_cast<std::uint32_t>(sets_.size()); }
   [[nodiscard]] std::uint32_t newest() const { return configuration_count() - 1; }
@@ -51,6 +54,12 @@ class Layout {
   std::vector<Sets> sets_;           ///< by configuration
   std::uint32_t stride_ = 0;
 };
+
+/// The layout of a view. All nodes soon adopt the same view, so the layouts of the last few are kept in `config`.
+/// REQUIRES: as for Layout().
+[[nodiscard]] std::shared_ptr<const Layout> layout_of(const View& view, const Config& config);
+/// The layout of the view's newest configuration alone.
+[[nodiscard]] std::shared_ptr<const Layout> newest_layout_of(const View& view, const Config& config);
 
 /// The ring of one configuration. Its slots are the places of the members.
 [[nodiscard]] hashing::Ring ring_of(const Configuration& configuration, const Config& config);

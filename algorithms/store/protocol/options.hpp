@@ -6,6 +6,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "algorithms/hashing/hash.hpp"
@@ -16,6 +17,7 @@
 
 namespace orrery::store {
 
+class Layout;
 struct Rules;
 
 struct Options {
@@ -37,7 +39,7 @@ struct Options {
 /// Throws OptionError when the options contradict each other.
 void check_options(const Options& options);
 
-/// All that a node knows before it starts. Shared by all nodes of a world; never changes.
+/// All that a node knows before it starts. Shared by all nodes of a world; only its cache changes.
 struct Config {
   Options options;                ///< for those that all nodes share
   std::vector<Options> per_node;  ///< by NodeId
@@ -49,11 +51,13 @@ struct Config {
   std::vector<NodeId> routers;
   std::vector<std::string> names;  ///< of all nodes, by NodeId
   std::vector<std::string> zones;  ///< likewise; empty: a zone of its own
+  /// The cache of layout_of(), oldest first.
+  mutable std::vector<std::pair<View, std::shared_ptr<const Layout>>> recent_layouts;
 
   [[nodiscard]] const Options& of(NodeId node) const { return per_node[node.value]; }
   [[nodiscard]] std::vector<NodeId> storage() const;
-  /// A name for the zone of the node; a node without one is a zone of its own.
-  [[nodiscard]] std::string zone_of(NodeId node) const;
+  /// The first node of this node's zone, which stands for the zone. A node without one is a zone of its own.
+  [[nodiscard]] NodeId zone_of(NodeId node) const;
 };
 
 }  // namespace orrery::store

@@ -47,7 +47,7 @@ void Router::adopt(Context& context, const View& view) {
   if (view.stamp() <= state.view.stamp()) return;
   const bool new_epoch = view.stamp().epoch != state.view.stamp().epoch;
   state.view = view;
-  layout_ = std::make_shared<const Layout>(view, *config_);
+  layout_ = layout_of(view, *config_);
   // A write goes to the newest configuration alone, which is the same as long as the epoch is.
   for (Routed& operation : state.operations)
     if (new_epoch || operation.round == Round::read) begin(context, operation);
@@ -62,6 +62,7 @@ void Router::on(Context& context, NodeId from, const Ask& asked) {
   Routed operation;
   operation.number = ++state.begun;
   operation.client = from;
+  operation.heard.reserve(config_->options.replicas);
   operation.session = asked.session;
   operation.serial = asked.serial;
   operation.given_up = context.now() + asked.patience;
@@ -106,6 +107,7 @@ void Router::ask(Context& context, const Routed& operation) {
   const Segment segment = layout_->segment_of(operation.entry.key);
   const Epoch epoch = state.view.stamp().epoch;
   std::vector<NodeId> whom;
+  whom.reserve(std::size_t{config_->options.replicas} * layout_->configuration_count());
   const std::uint32_t first = operation.round == Round::read ? 0 : layout_->newest();
   for (std::uint32_t i = first; i < layout_->configuration_count(); ++i)
     for (const Identity& replica : layout_->replicas(i, segment)) whom.push_back(replica.node);

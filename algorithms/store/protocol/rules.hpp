@@ -108,15 +108,15 @@ class CoordinatorRules {
   /// Old owners are retired once a majority of each segment's new replicas has the data: every later read meets one.
   [[nodiscard]] virtual bool is_handoff_complete(const CoordinatorState& state, const Config& config) const {
     const Epoch epoch = state.view.stamp().epoch;
-    if (std::ranges::count(state.nodes, epoch, &Watched::synced) == 0) return false;  // saves building the layout
-    const Layout layout(View{{state.view.active.back()}}, config);
+    if (std::ranges::count(state.nodes, epoch, &Watched::synced) == 0) return false;
+    const auto layout = newest_layout_of(state.view, config);
     const auto has_data = [&](const Identity& replica) {
       return std::ranges::any_of(state.nodes, [&](const Watched& node) {
         return Identity{node.wanted.node, node.incarnation} == replica && node.synced == epoch;
       });
     };
-    for (Segment segment = 0; segment < layout.segment_count(); ++segment) {
-      const auto replicas = layout.replicas(layout.newest(), segment);
+    for (Segment segment = 0; segment < layout->segment_count(); ++segment) {
+      const auto replicas = layout->replicas(layout->newest(), segment);
       if (static_cast<std::size_t>(std::ranges::count_if(replicas, has_data)) < majority(replicas.size())) return false;
     }
     return true;

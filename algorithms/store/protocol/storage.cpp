@@ -21,7 +21,7 @@ void Storage::on_start(Context& context, const Durable& durable) {
     context.append(Message::of(Born{state.incarnation}));
   }
   if (!state.view.empty()) {
-    layout_ = std::make_shared<const Layout>(state.view, *config_);
+    layout_ = layout_of(state.view, *config_);
     begin_taking_over(context);
   }
   beat(context);
@@ -102,7 +102,7 @@ void Storage::adopt(Context& context, const View& view) {
   if (view.stamp() <= stamp()) return;
   const bool new_epoch = view.stamp().epoch != stamp().epoch;
   state.view = view;
-  layout_ = std::make_shared<const Layout>(view, *config_);
+  layout_ = layout_of(view, *config_);
   rules().persist_view(context, view);
   forget_what_is_others(context);
   if (new_epoch || state.synced != stamp().epoch) begin_taking_over(context);

@@ -73,9 +73,9 @@ struct Entry {
   ORRERY_DESCRIBE_AS("StoredEntry", Entry, key, version, value);
 };
 
-/// How many different ones there are.
+/// How many different ones there are. Reorders and overwrites `values`.
 template <class T>
-[[nodiscard]] std::size_t count_distinct(std::vector<T> values) {
+[[nodiscard]] std::size_t count_distinct(std::vector<T>& values) {
   std::sort(values.begin(), values.end());
   return static_cast<std::size_t>(std::unique(values.begin(), values.end()) - values.begin());
 }

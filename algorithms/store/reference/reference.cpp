@@ -328,6 +328,7 @@ struct RouterRules {
     task.writing = writing;
     task.round = ++me.rounds;
     task.heard.clear();
+    task.heard.reserve(atlas.config->options.replicas);
     ask(rule, task);
   }
   [[nodiscard]] static bool has_answered(const Task& task, NodeId node) {

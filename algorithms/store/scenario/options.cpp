@@ -1,6 +1,8 @@
 // The declaration of the options, and which of their values make no sense together.
 #include "algorithms/store/protocol/options.hpp"
 
+#include <algorithm>
+
 namespace orrery::store {
 
 [[gnu::cold]] std::span<const OptionSpec> option_specs() {
@@ -68,9 +70,9 @@ std::vector<NodeId> Config::storage() const {
   return all;
 }
 
-std::string Config::zone_of(NodeId node) const {
+NodeId Config::zone_of(NodeId node) const {
   const std::string& zone = zones[node.value];
-  return zone.empty() ? "of " + names[node.value] : "zone " + zone;
+  return zone.empty() ? node : NodeId{static_cast<std::uint32_t>(std::ranges::find(zones, zone) - zones.begin())};
 }
 
 }  // namespace orrery::store

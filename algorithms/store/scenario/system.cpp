@@ -52,9 +52,10 @@ std::vector<OperationSpec> operations() {
 }
 
 Message generate(Picker& picker, const WorkloadShape& shape, NodeId client, std::uint64_t slot) {
+  static const WorkloadSpec workload = kv::workloads().front();
   WorkloadShape with_mix = shape;
   if (with_mix.mix.empty()) with_mix.mix = {{"get", 1}, {"put", 1}};
-  return kv::workloads().front().generate(picker, with_mix, client, slot);
+  return workload.generate(picker, with_mix, client, slot);
 }
 
 std::optional<HistoryCall> call_of(const Message& command) {

@@ -113,4 +113,14 @@ TEST_CASE("a zone that has all replicas of any one segment is found") {
   CHECK(layout.replicas_in_one_zone(config) == 3);
 }
 
+TEST_CASE("equal views share a layout, and views with the same epochs but other members do not") {
+  const Config config = config_of(5);
+  const View view{{configuration(1, {0, 1, 2}), configuration(2, {0, 1, 3})}};
+  const View other{{configuration(1, {0, 1, 2}), configuration(2, {0, 1, 4})}};
+  const auto layout = layout_of(view, config);
+  CHECK(layout_of(other, config)->holds(1, 0, {{4}, {1}}));
+  CHECK(layout_of(view, config) == layout);
+  CHECK(newest_layout_of(view, config)->configuration_count() == 1);
+}
+
 }  // namespace store_layout_test
