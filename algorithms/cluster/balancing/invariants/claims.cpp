@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
@@ -238,9 +239,11 @@ void BalancingJudge::check_commands(const Step& step, const Books& books, Verdic
     check(verdicts, step, Claim::commands_end, is_answered,
           [&] { return cited(step.world, "the balancer does not answer a command from {}", step.from); });
   }
-  if (step.kind != EventKind::timer || books.pooled == books.backends.size() || step.world.timer_is_late(step.node))
+  const auto is_draining = [](const SeenBackend& backend) { return !backend.pooled && backend.active > 0; };
+  if (step.kind != EventKind::timer || std::ranges::none_of(books.backends, is_draining) ||
+      step.world.timer_is_late(step.node))
     return;
-  for (const SeenAttempt& attempt : books.attempts)
+  for (const SeenAttempt& attempt : books.attempts | std::views::values)
     if (!books.backends[slot_of(attempt.backend)].pooled)
       check(verdicts, step, Claim::commands_end, step.now - attempt.sent <= 2 * books.options->balancer.timeout, [&] {
         return cited(step.world, "{} has left, but a request to it is still active after {}", attempt.backend,
@@ -251,8 +254,8 @@ void BalancingJudge::check_commands(const Step& step, const Books& books, Verdic
 /// The client that a good answer is owed to; no_node: it is no good one, or its attempt is over.
 NodeId BalancingJudge::awaiting(const Books& books, const Served& served, NodeId backend) {
   if (served.status != Status::ok) return no_node;
-  const auto attempt = std::ranges::find(books.attempts, served.attempt, &SeenAttempt::id);
-  return attempt != books.attempts.end() && attempt->backend == backend ? attempt->client : no_node;
+  const auto attempt = books.attempts.find(served.attempt);
+  return attempt != books.attempts.end() && attempt->second.backend == backend ? attempt->second.client : no_node;
 }
 
 void BalancingJudge::judge_passing(const Step& step, const Books& books, const Served& served, NodeId client,
@@ -298,17 +301,16 @@ void BalancingJudge::follow_message(const Step& step, Books& books, const Send& 
         send.to);
   });
   if (!books.said.empty()) books.said.erase(books.said.begin());
-  books.attempts.push_back({serve->attempt, send.to, step.now, serve->client});
+  books.attempts.insert(books.attempts.end(), {serve->attempt, {serve->attempt, send.to, step.now, serve->client}});
 }
 
 /// An attempt ends by its own answer, or when its time is over.
 void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& fact, Verdicts& verdicts) const {
-  const auto attempt = std::find_if(books.attempts.begin(), books.attempts.end(),
-                                    [&](const SeenAttempt& each) { return each.id == fact.attempt; });
-  bool right = attempt != books.attempts.end() && attempt->backend == fact.backend;
+  const auto attempt = books.attempts.find(fact.attempt);
+  bool right = attempt != books.attempts.end() && attempt->second.backend == fact.backend;
   if (right && fact.status == Status::timeout) {
     const Duration most = books.options->balancer.timeout;
-    right = step.now - attempt->sent >= most - most / 50 - std::chrono::milliseconds(10);
+    right = step.now - attempt->second.sent >= most - most / 50 - std::chrono::milliseconds(10);
   } else if (right) {
     const auto* served = step.kind == EventKind::deliver ? step.message->as<Served>() : nullptr;
     right = served != nullptr && served->attempt == fact.attempt && served->status == fact.status &&

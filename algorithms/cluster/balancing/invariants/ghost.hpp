@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -48,10 +49,10 @@ struct SeenAttempt {
 };
 
 struct Books {
-  const Options* options = nullptr;   ///< of this balancer
-  std::vector<SeenAttempt> attempts;  ///< in the order in which they were sent
-  std::vector<SeenAttempt> said;      ///< what the balancer says that it sends, until it is seen to
-  std::uint64_t round = 0;            ///< of checks, the last that was sent
+  const Options* options = nullptr;  ///< of this balancer
+  std::multimap<AttemptId, SeenAttempt> attempts;
+  std::vector<SeenAttempt> said;  ///< what the balancer says that it sends, until it is seen to
+  std::uint64_t round = 0;        ///< of checks, the last that was sent
   Duration round_sent{};
   std::vector<SeenBackend> backends;  ///< by slot
   std::uint64_t received = 0;         ///< requests

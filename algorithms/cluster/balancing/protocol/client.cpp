@@ -2,6 +2,7 @@
 #include "algorithms/cluster/balancing/protocol/client.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "algorithms/process/boot_id.hpp"
 
@@ -28,9 +29,21 @@ void Client::on_operation(Context& context, const Operation& operation) {
   pending.backoff = operation.retry.backoff;
   pending.budget = operation.retry.budget;
   pending.only = operation.to;
-  state.pending.push_back(pending);
-  ask(context, state.pending.back());
+  ask(context, pending);
+  remember(std::move(pending));
   arm(context);
+}
+
+void Client::remember(Pending pending) {
+  const Serial serial = pending.serial;
+  state.dues.emplace_hint(state.dues.end(), pending.due, serial);
+  state.pending.emplace_hint(state.pending.end(), serial, std::move(pending));
+}
+
+Pending Client::take(Serial serial) {
+  Pending pending = std::move(state.pending.extract(serial).mapped());
+  state.dues.erase({pending.due, serial});
+  return pending;
 }
 
 void Client::ask(Context& context, Pending& pending) {
@@ -53,57 +66,52 @@ bool Client::ask_again(Context& context, Pending& pending) {
   } else {
     pending.backing_off = true;
     pending.due = context.now() + pending.backoff;
-    pending.serial = {};
   }
   return true;
 }
 
 void Client::on(Context& context, NodeId from, const Response& response) {
   if (from == state.balancer) state.trusted = state.serial;
-  const auto found = std::find_if(state.pending.begin(), state.pending.end(),
-                                  [&](const Pending& each) { return each.serial == response.serial; });
-  if (found == state.pending.end()) return;  // given up meanwhile
-  if (response.status == Status::ok || !ask_again(context, *found)) {
-    const Pending ended = std::move(*found);
-    state.pending.erase(found);
-    if (response.status == Status::ok)
-      context.finish(ended.operation, Outcome::ok,
-                     ended.command.empty() ? Message::of(Fetched{response.backend}) : response.result);
-    else
-      context.finish(ended.operation, config_->rules->outcome_of_failure(ended.command.empty(), response.status));
-  }
+  const auto found = state.pending.find(response.serial);
+  if (found == state.pending.end() || found->second.backing_off) return;  // given up meanwhile
+  Pending pending = take(response.serial);
+  if (response.status == Status::ok)
+    context.finish(pending.operation, Outcome::ok,
+                   pending.command.empty() ? Message::of(Fetched{response.backend}) : response.result);
+  else if (ask_again(context, pending))
+    remember(std::move(pending));
+  else
+    context.finish(pending.operation, config_->rules->outcome_of_failure(pending.command.empty(), response.status));
   arm(context);
 }
 
 void Client::on_timer(Context& context, TimerId) {
   state.armed.reset();
   const Monotonic now = context.now();
+  std::vector<Pending> due;
+  while (!state.dues.empty() && state.dues.begin()->first <= now) due.push_back(take(state.dues.begin()->second));
+  std::ranges::sort(due, {}, &Pending::identity);  // the order in which they began
   // If every timeout counted, those of a dead balancer would drive the client from a working one back to it.
-  const auto shows_silence = [&](const Pending& each) {
-    return each.due <= now && !each.backing_off && each.serial > state.trusted;
-  };
-  if (std::ranges::any_of(state.pending, shows_silence)) next_balancer();
-  std::vector<Pending> kept;
-  for (Pending& pending : state.pending) {
-    const bool goes_on = pending.due > now || pending.backing_off || ask_again(context, pending);
+  const auto shows_silence = [&](const Pending& each) { return !each.backing_off && each.serial > state.trusted; };
+  if (std::ranges::any_of(due, shows_silence)) next_balancer();
+  for (Pending& pending : due) {
+    const bool goes_on = pending.backing_off || ask_again(context, pending);
     if (goes_on && pending.due <= now) ask(context, pending);
     if (goes_on)
-      kept.push_back(pending);
+      remember(std::move(pending));
     else
       context.finish(pending.operation, Outcome::unknown);
   }
-  state.pending = std::move(kept);
   arm(context);
 }
 
 /// The timer falls due with the first of them. A timer that is set for something that has ended is left as it is.
 void Client::arm(Context& context) {
-  if (state.pending.empty()) return;
-  const auto first = std::min_element(state.pending.begin(), state.pending.end(),
-                                      [](const Pending& a, const Pending& b) { return a.due < b.due; });
-  if (state.armed && *state.armed <= first->due) return;
-  state.armed = first->due;
-  context.set_timer(due_timer, first->due - context.now());
+  if (state.dues.empty()) return;
+  const Monotonic first = state.dues.begin()->first;
+  if (state.armed && *state.armed <= first) return;
+  state.armed = first;
+  context.set_timer(due_timer, first - context.now());
 }
 
 void Client::next_balancer() {

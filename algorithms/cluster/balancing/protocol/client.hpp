@@ -4,9 +4,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
-#include <vector>
+#include <set>
+#include <utility>
 
 #include "algorithms/cluster/balancing/protocol/messages.hpp"
 #include "algorithms/cluster/balancing/protocol/options.hpp"
@@ -43,11 +45,12 @@ struct Pending {
 struct ClientState {
   Serial serial{};
   NodeId balancer = no_node;
-  Serial trusted{};                ///< the last attempt before `balancer` was chosen or last responded
-  RetryWindow asked;               ///< of requests that have a budget
-  std::vector<Pending> pending;    ///< in the order in which they began
-  std::optional<Monotonic> armed;  ///< when the timer is due, if it is set
-  ORRERY_DESCRIBE_AS("BalancedClientState", ClientState, serial, balancer, trusted, asked, pending, armed);
+  Serial trusted{};                             ///< the last attempt before `balancer` was chosen or last responded
+  RetryWindow asked;                            ///< of requests that have a budget
+  std::map<Serial, Pending> pending;            ///< by the serial of the last attempt
+  std::set<std::pair<Monotonic, Serial>> dues;  ///< the same requests, by `due`
+  std::optional<Monotonic> armed;               ///< when the timer is due, if it is set
+  ORRERY_DESCRIBE_AS("BalancedClientState", ClientState, serial, balancer, trusted, asked, pending, dues, armed);
 };
 
 class Client final : public ProcessOf<Client, ClientWire> {
@@ -71,6 +74,9 @@ class Client final : public ProcessOf<Client, ClientWire> {
   void ask(Context& context, Pending& pending);
   /// The attempt has failed: asks again, now or later. False: that is not allowed, and the request has failed.
   bool ask_again(Context& context, Pending& pending);
+  void remember(Pending pending);
+  /// REQUIRES: that is the last attempt of a pending request.
+  [[nodiscard]] Pending take(Serial serial);
   void arm(Context& context);
   void next_balancer();
 
