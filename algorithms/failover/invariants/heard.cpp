@@ -50,6 +50,7 @@ void Heard::begin(const Config& config) {
     Elections& elections = shards_.emplace_back();
     elections.reigns[first.epoch] = {first.primary, Duration(0)};
     elections.latest.told = first;
+    for (const NodeId monitor : config.cast.monitors) told_[monitor.value].unsuspected.push_back({first.epoch});
   }
 }
 
@@ -88,11 +89,7 @@ void Heard::follow(const Step& step, const Config& config) {
   if (told.nodes.empty()) return;  // not a monitor
   // What it reported before it went down stays valid for a while.
   if (step.kind == EventKind::fault && !step.world.up(step.node))
-    for (Elections& shard : shards_)
-      for (const auto& [epoch, reign] : shard.reigns)
-        if (silence(told, reign.primary, epoch, reign.since, step.now) >=
-            at_least(config.options_of(step.node).dead_after))
-          add_to(shard.silent_to[epoch], step.node);
+    for (Shard shard = 0; shard < shards_.size(); ++shard) note_silences(step, config, shard, no_node);
   if (step.kind == EventKind::start) {
     HeardNode unheard;
     unheard.heard = told.boot = step.now;
@@ -125,18 +122,27 @@ void Heard::follow(const Step& step, const Config& config) {
   }
 }
 
+void Heard::note_silences(const Step& step, const Config& config, Shard shard, NodeId of) {
+  Told& told = told_[step.node.value];
+  Elections& elections = shards_[shard];
+  std::erase_if(told.unsuspected[shard], [&](Epoch epoch) {
+    const Elections::Reign& reign = elections.reigns.at(epoch);
+    const bool is_silent =
+        (of == no_node || reign.primary == of) &&
+        silence(told, reign.primary, epoch, reign.since, step.now) >= at_least(config.options_of(step.node).dead_after);
+    if (is_silent) add_to(elections.silent_to[epoch], step.node);
+    return is_silent;
+  });
+}
+
 void Heard::hear(const Step& step, const Config& config, const NodeBeat& beat) {
   Told& told = told_[step.node.value];
   HeardNode& node = told.nodes[step.from.value];
   if (beat.boot == node.last.boot && beat.sent < node.last.sent) return;
   // An earlier boot time means a delayed heartbeat or a clock that was set back, so the monitor may accept it.
   if (beat.boot < node.last.boot && step.effects.empty()) return;
-  Elections& shard = shards_[config.shard_of[step.from.value]];
   // Include earlier epochs: a candidate may not know yet that the same node was chosen again.
-  for (const auto& [epoch, reign] : shard.reigns)
-    if (reign.primary == step.from &&
-        silence(told, step.from, epoch, reign.since, step.now) >= at_least(config.options_of(step.node).dead_after))
-      add_to(shard.silent_to[epoch], step.node);
+  note_silences(step, config, config.shard_of[step.from.value], step.from);
   node.last = beat;
   node.heard = step.now;
   if (!beat.serving) return;
@@ -185,7 +191,11 @@ void Heard::recall(Remembered& memory) const {
   }
 }
 
-void Heard::chosen(const Chosen& fact, Duration now) { shards_[fact.shard].reigns[fact.epoch] = {fact.of, now}; }
+void Heard::chosen(const Chosen& fact, Duration now) {
+  shards_[fact.shard].reigns[fact.epoch] = {fact.of, now};
+  for (Told& told : told_)
+    if (!told.unsuspected.empty()) told.unsuspected[fact.shard].push_back(fact.epoch);
+}
 
 std::size_t Heard::may_believe_dead(const Config& config, Shard shard, Epoch epoch, Duration now) const {
   const Elections& elections = shards_[shard];

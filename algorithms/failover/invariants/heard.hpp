@@ -32,6 +32,8 @@ struct Told {
   std::vector<std::vector<std::pair<Lsn, ShardConfig>>> agreed;
   /// By shard: the greatest epoch in which it has promoted a node.
   std::vector<Epoch> promoted;
+  /// By shard: the epochs for which it is not yet in Elections::silent_to.
+  std::vector<std::vector<Epoch>> unsuspected;
 };
 
 /// What the messages show of the decisions in a shard's Raft log.
@@ -86,6 +88,8 @@ class Heard {
 
  private:
   void hear(const Step& step, const Config& config, const NodeBeat& beat);
+  /// Notes the epochs whose primary the step's monitor may now consider dead. `of`: only this node's; no_node: all.
+  void note_silences(const Step& step, const Config& config, Shard shard, NodeId of);
   void follow_decisions(const Step& step);
   /// The in-sync set, according to the announced decisions.
   struct InSync {

@@ -1,7 +1,6 @@
 // Epochs: which one the node follows, whether it leads it, and whether it may answer now. A promise to follow an epoch
 // is on disk before anything that rests on it leaves.
 #include <algorithm>
-#include <functional>
 
 #include "algorithms/failover/protocol/node.hpp"
 #include "algorithms/failover/protocol/records.hpp"
@@ -87,10 +86,13 @@ void Node::on(Context& context, NodeId from, const BeatAck& ack) {
 
 /// The lease that a majority of the monitors has confirmed, counted from when their beats were sent.
 Monotonic Node::lease_until() const {
-  std::vector<Monotonic> sent = state.leases;
-  const auto nth = sent.begin() + (config_->majority() - 1);
-  std::nth_element(sent.begin(), nth, sent.end(), std::greater<>());
-  return *nth == Monotonic::min() ? *nth : *nth + options().lease;
+  Monotonic begin = Monotonic::min();
+  for (const Monotonic sent : state.leases) {
+    const auto is_no_older = [&](Monotonic other) { return other >= sent; };
+    if (sent > begin && std::ranges::count_if(state.leases, is_no_older) >= std::int64_t{config_->majority()})
+      begin = sent;
+  }
+  return begin == Monotonic::min() ? begin : begin + options().lease;
 }
 
 /// Authority: it leads, has caught up, its promise is on disk, and with leases one lasts.
