@@ -69,6 +69,7 @@ void Directory::on_start(Context& context, const Durable& durable) {
     const Ordered& ordered = *durable.records[i].content.as<Ordered>();
     remember(ordered.client, {ordered.order.number, carry_out(ordered.order.command)});
   }
+  find_owners();
   tell(context, {}, "");
 }
 
@@ -83,7 +84,6 @@ void Directory::place_first() {
     for (std::uint32_t i = 0; i < config_->options.keys; ++i) bounded_->assign(std::to_string(i), config_->key(i));
   }
   state.epoch = 1;
-  find_owners();
 }
 
 void Directory::find_owners() {
@@ -130,7 +130,6 @@ std::string Directory::carry_out(const Message& command) {
     member->weight = change.after;
   change_ = change;
   ++state.epoch;
-  find_owners();
   return {};
 }
 
@@ -161,6 +160,7 @@ void Directory::on(Context& context, NodeId from, const Order& order) {
   remember(from, answer);
   if (answer.refused.empty()) {
     context.append(Message::of(Ordered{from, order}));
+    find_owners();
     tell(context, before, hashing::command_text(order.command));
   } else {
     context.observe(ChangeRefused{answer.refused});
