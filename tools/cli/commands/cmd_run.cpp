@@ -1,9 +1,10 @@
-// orrery run: runs scenarios and reports the results. The trace, history, log and diagram are recorded in the same run
-// that is checked.
+// orrery run: runs scenarios and reports the results. The summary, trace, history, log and diagram are recorded in the
+// same run that is checked.
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <ctime>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -100,110 +101,121 @@ class StopAt final : public Output, private sim::Observer {
   std::uint64_t event_;
 };
 
-/// Where the results of all scenarios go, other than the console.
-struct RunSinks {
-  RunFiles& files;
-  const std::vector<std::unique_ptr<Output>>& aids;
-};
-
-/// Makes all runs of a scenario, or as many as finish before an interrupt. Returns nothing if none did.
-std::optional<ShownRuns> run_plan(Console& console, const RunOptions& options, const scenario::Scenario& scenario,
-                                  Progress& progress, const RunSinks& sinks, const Outputs& more) {
-  const sim::Plan& plan = scenario.plan;
-  const RunSpec spec = spec_from(options, plan);
-  BatchOptions batch{sinks.files.outputs_for(scenario), options.verify, options.stop_at_first};
-  batch.outputs.insert(batch.outputs.end(), more.begin(), more.end());
-  for (const std::unique_ptr<Output>& aid : sinks.aids) batch.outputs.push_back(aid.get());
-  std::optional<StopAt> stop;
-  if (options.stop_at) batch.outputs.push_back(&stop.emplace(*options.stop_at));
-  std::optional<ScenarioRuns> made =
-      run_scenario({scenario, spec, process_limits(options, console), batch, [&] { progress.advance(plan.name); }});
-  if (!made) return std::nullopt;
-  sinks.files.add(scenario, spec, made->runs);
-  ShownRuns shown(*std::move(made));
-  shown.verified = options.verify;
-  RunSpec replay = spec;
-  const std::optional<std::uint64_t> seed = shown.seed_to_replay();
-  replay.seed = seed.value_or(replay.seed);
-  shown.reproduce =
-      reproduction_command(replay, seed ? std::nullopt : std::optional(static_cast<std::uint32_t>(shown.tally.runs)));
-  return shown;
-}
-
 std::uint64_t count_runs(const std::vector<scenario::Scenario>& scenarios) {
   std::uint64_t runs = 0;
   for (const scenario::Scenario& each : scenarios) runs += each.plan.runs;
   return runs;
 }
 
-/// Adds the summary of the one run, and the command that draws it. The summary of a cheap run comes from repeating it,
-/// so that a very long run is not slowed down for a summary that nobody could read.
-void add_run_summary(const Console& console, const RunOptions& options, const sim::Plan& plan, SummaryOutput& summary,
-                     ShownRuns& shown) {
-  constexpr std::uint64_t most_events = 5'000'000;
-  const sim::RunResult& result = shown.first();
-  const bool is_short = result.events <= most_events && result.outcome != sim::RunOutcome::hang;
-  if (is_short && !shown.has_lost_run && sim::backend_of(*plan.system).reruns_are_cheap()) {
-    const Executor executor({.interrupted = InterruptWatch::interrupted, .captures_stdout = true});
-    const RunSpec spec = spec_from(options, plan);
-    executor.rerun(plan, spec, {result.digest, result.events}, {&summary});
-    if (!plan.mutants.empty()) {
-      sim::Plan correct = plan;
-      correct.system_setup.switch_mutants_off();
-      shown.idle_mutants = executor.run(correct, spec).result.digest == result.digest;
+/// Whether the run is the same with the correct code.
+bool are_mutants_idle(sim::Plan plan, RunSpec spec, const sim::RunResult& result) {
+  plan.system_setup.switch_mutants_off();
+  if (!spec.limits.until_event) spec.limits.until_event = result.events + 1;  // a longer run is another run
+  const Executor executor({.interrupted = InterruptWatch::interrupted, .captures_stdout = true});
+  return executor.run(plan, spec).result.digest == result.digest;
+}
+
+/// Runs the scenarios, and prints the results of each file as soon as it has them.
+class ScenarioRunner {
+ public:
+  /// `aids` observe the first run of each scenario.
+  ScenarioRunner(Console& console, const RunOptions& options, const std::vector<scenario::Scenario>& scenarios,
+                 RunFiles& files, const std::vector<std::unique_ptr<Output>>& aids)
+      : console_(console), options_(options), files_(files), progress_(console, count_runs(scenarios)) {
+    const bool is_one_file = scenarios.front().plan.file == scenarios.back().plan.file;
+    const bool prints_summaries = !options.json && is_one_file && console.verbosity >= 0;
+    for (const scenario::Scenario& each : scenarios) {
+      Outputs outputs = files.outputs_for(each);
+      Observations& own = observations_.emplace_back();
+      if (each.plan.runs == 1 && prints_summaries && (scenarios.size() == 1 || each.plan.sweep.empty()))
+        outputs.push_back(&own.summary.emplace(entries_of(each)));
+      if (each.plan.runs == 1 && options.until.empty()) own.origin = read_origin(each);
+      if (!own.origin.digest.empty()) outputs.push_back(&own.record);
+      for (const std::unique_ptr<Output>& aid : aids) outputs.push_back(aid.get());
+      batches_.push_back({&each, spec_from(options, each.plan), std::move(outputs)});
     }
   }
-  shown.summary = summary.lines();
-  if (!is_short || !options.files.diagram.empty()) return;
-  const std::string command = shown.reproduce.substr(shown.reproduce.find(' '));
-  shown.draw = fmt::format("{}{} --diagram run.svg", shell_word(console.program), command);
-}
 
-void report_replay(Console& console, const RunOptions& options, const ReplayNote& note, ShownRuns& shown) {
-  shown.replay = note.json();
-  if (!options.json && (console.verbosity >= 0 || note.kind == ReplayNote::Kind::passes))
-    console.out << note.text(shown.plan->file, options.selection.overrides.set);
-}
+  /// After an interrupt or with -x, there may be fewer results than scenarios.
+  std::vector<ShownRuns> run() && {
+    results_.reserve(batches_.size());
+    run_scenarios({batches_,
+                   process_limits(options_, console_),
+                   {options_.verify, options_.stop_at_first},
+                   [this](const sim::Plan& plan) { progress_.advance(plan.name); }},
+                  [this](ScenarioRuns made) { return add(std::move(made)); });
+    write_new_results();
+    return std::move(results_);
+  }
 
-std::vector<ShownRuns> run_all(Console& console, const RunOptions& options,
-                               const std::vector<scenario::Scenario>& scenarios, const RunSinks& sinks) {
-  std::vector<ShownRuns> results;
-  Progress progress(console, count_runs(scenarios));
-  std::size_t written = 0;
-  const bool is_one_file = scenarios.front().plan.file == scenarios.back().plan.file;
-  const auto write_new_results = [&] {
-    if (!options.json) write_results(console, std::span(results).subspan(std::exchange(written, results.size())));
+ private:
+  /// What the report needs to know about a scenario's only run, besides its result.
+  struct Observations {
+    std::optional<SummaryOutput> summary;
+    SavedOrigin origin;
+    RunRecord record{RunRecord::Inputs::skipped};
   };
-  for (const scenario::Scenario& each : scenarios) {
-    if (!results.empty() && results.back().plan->file != each.plan.file) write_new_results();
-    const bool has_summary = !options.json && is_one_file && (scenarios.size() == 1 || each.plan.sweep.empty()) &&
-                             each.plan.runs == 1 && console.verbosity >= 0;
-    const bool summary_at_once = has_summary && !sim::backend_of(*each.system).reruns_are_cheap();
-    const SavedOrigin origin = each.plan.runs == 1 && options.until.empty() ? read_origin(each) : SavedOrigin();
-    SummaryOutput summary(has_summary ? entries_of(each) : std::vector<std::string>());
-    RunRecord record(RunRecord::Inputs::skipped);
-    Outputs outputs;
-    if (summary_at_once) outputs.push_back(&summary);
-    if (!origin.digest.empty()) outputs.push_back(&record);
-    std::optional<ShownRuns> result = run_plan(console, options, each, progress, sinks, outputs);
-    if (!result) break;
-    results.push_back(*std::move(result));
-    progress.clear();
-    if (has_summary) add_run_summary(console, options, each.plan, summary, results.back());
-    const bool has_stopped_failing = results.back().outcome() == sim::RunOutcome::pass &&
-                                     !replay_fails(origin, results.back().first()) && !origin.build.empty() &&
-                                     !is_pack(each.file);
-    if (!origin.digest.empty() || has_stopped_failing) {
+
+  /// Returns whether to run the next scenario.
+  bool add(ScenarioRuns made) {
+    const Batch& batch = batches_[results_.size()];
+    const Observations& observed = observations_[results_.size()];
+    files_.add(*batch.scenario, batch.first, made.runs);
+    ShownRuns& shown = results_.emplace_back(std::move(made));
+    shown.verified = options_.verify;
+    RunSpec replay = batch.first;
+    const std::optional<std::uint64_t> seed = shown.seed_to_replay();
+    replay.seed = seed.value_or(replay.seed);
+    shown.reproduce =
+        reproduction_command(replay, seed ? std::nullopt : std::optional(static_cast<std::uint32_t>(shown.tally.runs)));
+    progress_.clear();
+    if (observed.summary) add_summary(*observed.summary, batch.first, shown);
+    report_replay(observed, shown);
+    if (results_.size() < batches_.size() && batches_[results_.size()].scenario->plan.file != shown.plan->file)
       write_new_results();
-      report_replay(console, options, compare_replay(origin, results.back().first(), record.checkpoints()),
-                    results.back());
-    }
-    if (InterruptWatch::interrupted() || (options.stop_at_first && exit_status_of(results.back().tally) != as_expected))
-      break;
+    console_.out.flush();
+    return !InterruptWatch::interrupted() && !(options_.stop_at_first && exit_status_of(shown.tally) != as_expected);
   }
-  write_new_results();
-  return results;
-}
+
+  /// Also adds the command that draws the run.
+  void add_summary(const SummaryOutput& summary, const RunSpec& spec, ShownRuns& shown) const {
+    const sim::Plan& plan = *shown.plan;
+    shown.summary = summary.lines();
+    if (!is_short(shown.first())) return;
+    shown.idle_mutants = !plan.mutants.empty() && !shown.has_lost_run &&
+                         sim::backend_of(*plan.system).reruns_are_cheap() &&
+                         are_mutants_idle(plan, spec, shown.first());
+    if (!options_.files.diagram.empty()) return;
+    const std::string command = shown.reproduce.substr(shown.reproduce.find(' '));
+    shown.draw = fmt::format("{}{} --diagram run.svg", shell_word(console_.program), command);
+  }
+
+  /// Compares the run of a saved failure with the one that was saved.
+  void report_replay(const Observations& observed, ShownRuns& shown) {
+    const SavedOrigin& origin = observed.origin;
+    const bool has_stopped_failing = shown.outcome() == sim::RunOutcome::pass && !replay_fails(origin, shown.first()) &&
+                                     !origin.build.empty() && !is_pack(shown.plan->file);
+    if (origin.digest.empty() && !has_stopped_failing) return;
+    write_new_results();
+    const ReplayNote note = compare_replay(origin, shown.first(), observed.record.checkpoints());
+    shown.replay = note.json();
+    if (!options_.json && (console_.verbosity >= 0 || note.kind == ReplayNote::Kind::passes))
+      console_.out << note.text(shown.plan->file, options_.selection.overrides.set);
+  }
+
+  void write_new_results() {
+    if (!options_.json) write_results(console_, std::span(results_).subspan(std::exchange(written_, results_.size())));
+  }
+
+  Console& console_;
+  const RunOptions& options_;
+  RunFiles& files_;
+  Progress progress_;
+  std::deque<Observations> observations_;  // one for each batch, whose outputs point into it
+  std::vector<Batch> batches_;
+  std::vector<ShownRuns> results_;
+  std::size_t written_ = 0;
+};
 
 std::string junit_of(const std::vector<ShownRuns>& results, const campaign::Report& skipped, const std::string& when) {
   std::vector<campaign::Report> reports{skipped};
@@ -231,12 +243,13 @@ int run_command(Console& console, RunOptions options) {
   if (options.picks) static_cast<void>(the_one_run(scenarios, "--picks needs"));
   if (options.stop_at) static_cast<void>(the_one_run(scenarios, "--stop-at needs"));
   RunFiles files(options.files, scenarios, options.selection.overrides, console);
-  const auto aids = outputs_of(options.aids, scenarios, options.verify || files.may_repeat_runs(), options.json);
+  auto aids = outputs_of(options.aids, scenarios, options.verify || files.may_repeat_runs(), options.json);
+  if (options.stop_at) aids.push_back(std::make_unique<StopAt>(*options.stop_at));
   const InterruptWatch watch;
   check_output(options.junit, OutputKind::junit);
   check_csv_path(options.csv);
   const std::string when = campaign::time_text(std::time(nullptr));
-  const std::vector<ShownRuns> results = run_all(console, options, scenarios, {files, aids});
+  const std::vector<ShownRuns> results = ScenarioRunner(console, options, scenarios, files, aids).run();
   if (!options.junit.empty()) write_output(options.junit, OutputKind::junit, junit_of(results, skipped, when));
   if (!options.csv.empty()) write_output(options.csv, OutputKind::csv, csv_of(rows_of(results)));
   const bool cut_short = InterruptWatch::interrupted();

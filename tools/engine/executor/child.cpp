@@ -103,6 +103,10 @@ bool Child::request(std::string_view bytes) {
   return send_fully(socket_->number(), std::string(header.data(), header.size()).append(bytes));
 }
 
+void Child::resume() {
+  if (std::exchange(is_waiting_, false)) static_cast<void>(request({}));  // if it is gone, update() finds that out
+}
+
 bool Child::has_exited() {
   int status = 0;
   if (!wait_status_ && waitpid(pid_, &status, WNOHANG) != 0) wait_status_ = status;
@@ -111,7 +115,6 @@ bool Child::has_exited() {
 
 bool Child::update(const Receive& receive) {
   const bool exited = has_exited();
-  pass_on_output();
   if (!exited) {
     read_socket(receive);
     enforce_time_limits();
@@ -125,10 +128,10 @@ bool Child::update(const Receive& receive) {
 }
 
 bool Child::read_socket(const Receive& receive) {
-  if (socket_closed_) return false;
   std::array<char, std::size_t{64} << 10U> buffer;
-  const ssize_t got = recv(socket_->number(), buffer.data(), buffer.size(), MSG_DONTWAIT);
+  const ssize_t got = socket_closed_ ? 0 : recv(socket_->number(), buffer.data(), buffer.size(), MSG_DONTWAIT);
   socket_closed_ = got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR);
+  pass_on_output();  // what was printed before a message is passed on before it
   if (got > 0) add_received({buffer.data(), static_cast<std::size_t>(got)}, receive);
   return got > 0;
 }
@@ -144,6 +147,8 @@ void Child::add_received(std::string_view bytes, const Receive& receive) {
     const std::string_view message = rest.substr(message_header_bytes, length);
     if (rest.front() == exception_message)
       thrown_ = decode_exception(message);
+    else if (rest.front() == waiting_message)
+      is_waiting_ = true;
     else
       receive(rest.front(), message);
     rest.remove_prefix(message_header_bytes + length);

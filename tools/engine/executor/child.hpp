@@ -41,6 +41,8 @@ class Child {
   /// Sends a request for ChildChannel::next_request(). Earlier output is left out of a later death record. Returns
   /// false if the child is gone.
   [[nodiscard]] bool request(std::string_view bytes);
+  /// Lets the child continue if update() has found it in wait_for_parent().
+  void resume();
 
   /// Passes on new messages and output, and enforces the time limit. Does not block. Returns false once the child has
   /// ended; all its messages have then been received.
@@ -74,7 +76,7 @@ class Child {
                                    const std::function<std::chrono::nanoseconds()>& cpu_time) const;
   };
 
-  /// Returns whether there was something to read.
+  /// Also passes on new output. Returns whether there was something to read.
   bool read_socket(const Receive& receive);
   void add_received(std::string_view bytes, const Receive& receive);
   void pass_on_output();
@@ -92,6 +94,7 @@ class Child {
   pid_t pid_ = 0;
   std::optional<int> wait_status_;
   bool socket_closed_ = false;
+  bool is_waiting_ = false;
 
   std::string partial_message_;
   std::uint64_t received_ = 0;  // bytes of the message stream

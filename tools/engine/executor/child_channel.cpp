@@ -122,6 +122,16 @@ void ChildChannel::flush() {
   state_.flushed = state_.queued.load();
 }
 
+void ChildChannel::wait_for_parent() {
+  end_task();
+  state_.at = {};
+  flush_standard_streams();
+  send(waiting_message, {});
+  flush();
+  if (!next_request()) finish();
+  begin_task();
+}
+
 std::optional<std::string> ChildChannel::next_request() const {
   std::array<char, message_header_bytes> header{};
   if (!receive_fully(socket_, header.data(), header.size())) return std::nullopt;

@@ -20,6 +20,8 @@ namespace orrery::tools {
 inline constexpr std::size_t message_header_bytes = 1 + sizeof(std::uint64_t);
 /// The kind of the last message of a child that ends with an exception.
 inline constexpr char exception_message = 0;
+/// The kind of the message that a child sends in wait_for_parent(). Any request ends the wait.
+inline constexpr char waiting_message = 127;
 
 [[nodiscard]] std::array<char, message_header_bytes> message_header(char kind, std::uint64_t length);
 /// Blocks until all is sent. Returns false if the other side has closed the socket.
@@ -52,6 +54,7 @@ class ChildChannel final : public Channel {
   void flush() override;
   void begin_task() override { set_task(++tasks_); }
   void end_task() override { set_task(0); }
+  void wait_for_parent() override;
 
   [[nodiscard]] bool has_task() const { return state_.task != 0; }
   /// The time limit starts anew when the number changes, and does not apply while it is 0.

@@ -1,6 +1,7 @@
 // The child sends one message for each result. Each output has a message kind of its own.
 #include "tools/engine/executor/executor.hpp"
 
+#include <array>
 #include <cstddef>
 
 #include "tools/engine/executor/lost_run.hpp"
@@ -11,10 +12,12 @@
 namespace orrery::tools {
 namespace {
 
+using OutputSpan = std::span<Output* const>;
+
 constexpr char result_message = 1;
 constexpr char first_output_message = 2;
 
-sim::Attempted run_observed(const sim::Plan& plan, const RunSpec& spec, const Outputs& outputs, Channel& parent) {
+sim::Attempted run_observed(const sim::Plan& plan, const RunSpec& spec, OutputSpan outputs, Channel& parent) {
   ObserverList observers;
   char kind = first_output_message;
   for (Output* output : outputs) observers.add(output->start(plan, {parent, kind++}));
@@ -24,20 +27,55 @@ sim::Attempted run_observed(const sim::Plan& plan, const RunSpec& spec, const Ou
   return attempted;
 }
 
-Receive receiver_for(const Outputs& outputs, const std::function<void(Execution)>& done) {
-  return [&outputs, done](char kind, std::string_view bytes) {
-    if (kind != result_message)
-      return outputs.at(static_cast<std::size_t>(kind - first_output_message))->receive(bytes);
-    sim::Attempted attempted = made_from(bytes);
-    done({std::move(attempted.result), attempted.pct});
-  };
+void verify_run(const sim::Plan& plan, const RunSpec& spec, const Fingerprint& first, Channel& parent) {
+  parent.begin_task();
+  const sim::RunResult again = run_here(plan, spec).result;
+  parent.end_task();
+  if (!again.interrupted && fingerprint_of(again) != first)
+    throw_nondeterminism(plan, spec, first, fingerprint_of(again));
 }
 
-Execution lost_execution(const sim::Plan& plan, std::uint64_t seed, const Outputs& outputs, const Death& death) {
+void receive_message(char kind, std::string_view bytes, OutputSpan outputs,
+                     const std::function<void(Execution)>& done) {
+  if (kind != result_message) return outputs[static_cast<std::size_t>(kind - first_output_message)]->receive(bytes);
+  sim::Attempted attempted = made_from(bytes);
+  done({std::move(attempted.result), attempted.pct});
+}
+
+Execution lost_execution(const sim::Plan& plan, std::uint64_t seed, OutputSpan outputs, const Death& death) {
   Execution execution{lost_run(plan, seed, death), {}, death};
   for (Output* output : outputs) output->on_death(death, execution.result);
   return execution;
 }
+
+/// The run that comes next. The child and its parent each have one, and advance it by the same results.
+class BatchCursor {
+ public:
+  BatchCursor(std::span<const Batch> batches, bool stop_at_first) : left_(batches), stop_at_first_(stop_at_first) {}
+
+  [[nodiscard]] bool is_at_end() const { return left_.empty(); }
+
+  // REQUIRES: !is_at_end().
+  [[nodiscard]] sim::Plan plan() const { return plan_of_run(*left_.front().scenario, run_); }
+  [[nodiscard]] OutputSpan outputs() const { return run_ == 0 ? OutputSpan(left_.front().outputs) : OutputSpan(); }
+  [[nodiscard]] RunSpec spec() const {
+    RunSpec spec = left_.front().first;
+    spec.seed += run_;
+    return spec;
+  }
+  /// Returns whether the run with this result was the last of its batch.
+  bool advance(const sim::RunResult& result) {
+    if (++run_ < left_.front().scenario->plan.runs && (result.as_expected || !stop_at_first_)) return false;
+    left_ = left_.subspan(1);
+    run_ = 0;
+    return true;
+  }
+
+ private:
+  std::span<const Batch> left_;
+  bool stop_at_first_;
+  std::uint32_t run_ = 0;
+};
 
 }  // namespace
 
@@ -68,7 +106,8 @@ Execution Executor::run_one(const sim::Plan& plan, const RunSpec& spec, const Ou
     parent.send(result_message, bytes_of(std::move(attempted)));
   };
   const auto done = [&execution](Execution made) { execution = std::move(made); };
-  const std::optional<Death> death = supervise(work, receiver_for(outputs, done), limits_);
+  const auto receive = [&](char kind, std::string_view bytes) { receive_message(kind, bytes, outputs, done); };
+  const std::optional<Death> death = supervise(work, receive, limits_);
   if (!death) return execution;
   execution = lost_execution(plan, spec.seed, outputs, *death);
   if (first && *first != fingerprint_of(execution.result) && !death->exceeded_limit())
@@ -76,41 +115,43 @@ Execution Executor::run_one(const sim::Plan& plan, const RunSpec& spec, const Ou
   return execution;
 }
 
-void Executor::run_all(const scenario::Scenario& scenario, const RunSpec& first, const BatchOptions& options,
-                       const std::function<void(Execution)>& done) const {
-  const Outputs none;
-  std::uint32_t next = 0;
+void Executor::run_batches(std::span<const Batch> batches, const BatchOptions& options,
+                           const std::function<void(Execution)>& done, const std::function<bool()>& goes_on) const {
+  BatchCursor next(batches, options.stop_at_first);
   bool stopped = false;
   const auto work = [&](Channel& parent) {
-    RunSpec spec = first;
-    for (std::uint32_t index = next; index < scenario.plan.runs; ++index) {
-      const sim::Plan plan = plan_of_run(scenario, index);
-      spec.seed = first.seed + index;
-      sim::Attempted attempted = run_observed(plan, spec, index == 0 ? options.outputs : none, parent);
+    for (BatchCursor own = next; !own.is_at_end() && !stopped;) {
+      const sim::Plan plan = own.plan();
+      const RunSpec spec = own.spec();
+      sim::Attempted attempted = run_observed(plan, spec, own.outputs(), parent);
       if (attempted.result.interrupted) return;
-      if (options.verify) {
-        parent.begin_task();
-        const sim::RunResult again = run_here(plan, spec).result;
-        parent.end_task();
-        if (!again.interrupted && fingerprint_of(again) != fingerprint_of(attempted.result))
-          throw_nondeterminism(plan, spec, fingerprint_of(attempted.result), fingerprint_of(again));
-      }
-      const bool is_last = options.stop_at_first && !attempted.result.as_expected;
+      if (options.verify) verify_run(plan, spec, fingerprint_of(attempted.result), parent);
+      const bool ends_batch = own.advance(attempted.result);
       parent.send(result_message, bytes_of(std::move(attempted)));
-      parent.flush();
-      if (is_last) return;
+      if (ends_batch)
+        parent.wait_for_parent();
+      else
+        parent.flush();
     }
   };
-  const auto count = [&](Execution execution) {
-    ++next;
-    stopped = options.stop_at_first && !execution.result.as_expected;
+  const std::function<void(Execution)> count = [&](Execution execution) {
+    const bool ends_batch = next.advance(execution.result);
     done(std::move(execution));
+    stopped = ends_batch && !goes_on();
   };
-  while (next < scenario.plan.runs && !stopped) {
-    const std::optional<Death> death = supervise(work, receiver_for(options.outputs, count), limits_);
-    if (!death || next == scenario.plan.runs) return;
-    count(lost_execution(plan_of_run(scenario, next), first.seed + next, next == 0 ? options.outputs : none, *death));
+  const auto receive = [&](char kind, std::string_view bytes) { receive_message(kind, bytes, next.outputs(), count); };
+  ProcessLimits limits = limits_;
+  limits.interrupted = [&] { return stopped || (limits_.interrupted && limits_.interrupted()); };
+  while (!next.is_at_end() && !stopped) {
+    const std::optional<Death> death = supervise(work, receive, limits);
+    if (!death || next.is_at_end() || stopped) return;
+    count(lost_execution(next.plan(), next.spec().seed, next.outputs(), *death));
   }
+}
+
+void Executor::run_all(const scenario::Scenario& scenario, const RunSpec& first, const BatchOptions& options,
+                       const std::function<void(Execution)>& done) const {
+  run_batches(std::array{Batch{&scenario, first}}, options, done, [] { return true; });
 }
 
 }  // namespace orrery::tools

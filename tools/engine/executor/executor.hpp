@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -57,10 +58,16 @@ struct Execution {
 /// The plan of the run with this index, from 0. In some scenarios each seed draws its own parameters.
 [[nodiscard]] sim::Plan plan_of_run(const scenario::Scenario& scenario, std::uint32_t index);
 
+/// All runs of a scenario.
+struct Batch {
+  const scenario::Scenario* scenario;
+  RunSpec first;      ///< the other runs have the next seeds
+  Outputs outputs{};  ///< of the first run
+};
+
 struct BatchOptions {
-  Outputs outputs{};           ///< of the first run
   bool verify = false;         ///< repeat each run in the same process, and compare
-  bool stop_at_first = false;  ///< stop after a run that is not as expected
+  bool stop_at_first = false;  ///< end a batch after a run that is not as expected
 };
 
 class Executor {
@@ -73,8 +80,11 @@ class Executor {
   /// Repeats a run for further outputs. Throws Nondeterminism if it is not the run of `first`.
   Execution rerun(const sim::Plan& plan, const RunSpec& spec, const Fingerprint& first, const Outputs& outputs) const;
 
-  /// Makes all runs of a scenario, with consecutive seeds from `first.seed`, and calls `done` after each. The runs
-  /// share a process until one kills it. Stops early after an interrupt.
+  /// Makes the runs of the batches in order. Calls `done` after each run and `goes_on` after each batch; the next batch
+  /// starts only once that has returned true. The runs share a process until one kills it. Stops after an interrupt.
+  void run_batches(std::span<const Batch> batches, const BatchOptions& options,
+                   const std::function<void(Execution)>& done, const std::function<bool()>& goes_on) const;
+  /// The same for one batch without outputs.
   void run_all(const scenario::Scenario& scenario, const RunSpec& first, const BatchOptions& options,
                const std::function<void(Execution)>& done) const;
 

@@ -69,6 +69,7 @@ std::optional<Death> supervise(const SupervisedWork& work, const Receive& receiv
   if (limits.forwards_signals) forwarding.emplace(child.pid());
   while (child.update(receive)) {
     if (limits.interrupted != nullptr && limits.interrupted()) return std::nullopt;
+    child.resume();
     if (limits.times_events) restart_time_limit();  // the child makes progress, or its own limit ends it
     child.wait(std::chrono::milliseconds(20));
   }

@@ -30,13 +30,13 @@ struct ProcessLimits {
   /// CPU time for one task (a run, a job, a trial), so that a busy machine makes no task late. A task that only sleeps
   /// is killed after ten times as long. 0: no limit.
   std::chrono::nanoseconds time{0};
-  std::uint64_t memory = 0;         ///< bytes of address space; 0: no limit. Ignored under sanitizers
-  bool memory_is_extra = false;     ///< `memory` is in addition to the address space that the child inherits
-  bool (*interrupted)() = nullptr;  ///< polled; once it returns true the work is abandoned
-  bool captures_stdout = false;     ///< stderr is always captured
-  bool forwards_signals = false;    ///< the child handles SIGINT, SIGTERM and SIGHUP; otherwise it ignores them
-  bool in_process = false;          ///< no child, so that a debugger sees the crash
-  bool allows_slow_runs = false;    ///< `time` restarts whenever simulated time has advanced by a second
+  std::uint64_t memory = 0;             ///< bytes of address space; 0: no limit. Ignored under sanitizers
+  bool memory_is_extra = false;         ///< `memory` is in addition to the address space that the child inherits
+  std::function<bool()> interrupted{};  ///< polled; once it returns true the work is abandoned
+  bool captures_stdout = false;         ///< stderr is always captured
+  bool forwards_signals = false;        ///< the child handles SIGINT, SIGTERM and SIGHUP; otherwise it ignores them
+  bool in_process = false;              ///< no child, so that a debugger sees the crash
+  bool allows_slow_runs = false;        ///< `time` restarts whenever simulated time has advanced by a second
   std::function<void(std::string_view)> on_output{};  ///< receives captured output as it is printed
   bool shows_stack = false;                           ///< after a fatal signal, `on_output` also receives a stack trace
   bool times_events = false;                          ///< `time` is for each event of the code under test instead
@@ -59,7 +59,7 @@ class Channel {
   Channel& operator=(const Channel&) = delete;
   virtual ~Channel() = default;
 
-  /// Queues a message, which arrives even if this process dies next. REQUIRES: `kind` is not 0.
+  /// Queues a message, which arrives even if this process dies next. REQUIRES: `kind` is from 1 to 126.
   virtual void send(char kind, std::string_view bytes) = 0;
   /// Delivers the queued messages now.
   virtual void flush() = 0;
@@ -67,6 +67,9 @@ class Channel {
   virtual void begin_task() = 0;
   /// Lifts the time limit until the next begin_task().
   virtual void end_task() = 0;
+  /// Blocks until the parent has received all messages and output, and begins a new task. Nothing from before is part
+  /// of a later Death. Without a child process there is nothing to wait for.
+  virtual void wait_for_parent() {}
 };
 
 using SupervisedWork = std::function<void(Channel& parent)>;

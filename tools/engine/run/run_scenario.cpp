@@ -21,25 +21,34 @@ void ScenarioRuns::add(const sim::Plan& own, sim::RunResult run) {
   runs.push_back({std::move(run), std::move(node)});
 }
 
-std::optional<ScenarioRuns> run_scenario(const RunRequest& request) {
-  const auto begin = std::chrono::steady_clock::now();
-  ScenarioRuns made(request.scenario.plan);
-  made.report.scenarios.front().measurements.settings = request.scenario.document.swept;
-  Executor(request.limits).run_all(request.scenario, request.first, request.batch, [&](Execution execution) {
-    if (execution.pct) made.pct = execution.pct;
-    made.has_lost_run = made.has_lost_run || execution.death;
+void run_scenarios(const RunRequest& request, const std::function<bool(ScenarioRuns)>& done) {
+  using Clock = std::chrono::steady_clock;
+  auto batch = request.batches.begin();
+  Clock::time_point begin = Clock::now();
+  std::optional<ScenarioRuns> made;
+  const auto add = [&](Execution execution) {
+    const scenario::Scenario& scenario = *batch->scenario;
+    if (!made) made.emplace(scenario.plan).report.scenarios.front().measurements.settings = scenario.document.swept;
+    if (execution.pct) made->pct = execution.pct;
+    made->has_lost_run = made->has_lost_run || execution.death;
     if (execution.result.violation)  // only its node needs the plan of the seed, which may have to be bound again
-      made.add(plan_of_run(request.scenario, static_cast<std::uint32_t>(made.runs.size())),
-               std::move(execution.result));
+      made->add(plan_of_run(scenario, static_cast<std::uint32_t>(made->runs.size())), std::move(execution.result));
     else
-      made.add(request.scenario.plan, std::move(execution.result));
-    if (request.on_run) request.on_run();
-  });
-  if (made.runs.empty()) return std::nullopt;
-  made.report.wall_ns =
-      static_cast<std::uint64_t>(std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count());
-  made.conclude();
-  return made;
+      made->add(scenario.plan, std::move(execution.result));
+    if (request.on_run) request.on_run(scenario.plan);
+  };
+  const auto conclude = [&] {
+    if (!made) return false;
+    made->report.wall_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(Clock::now() - begin).count());
+    made->conclude();
+    const bool goes_on = done(*std::move(made));
+    made.reset();
+    ++batch;
+    begin = Clock::now();
+    return goes_on;
+  };
+  Executor(request.limits).run_batches(request.batches, request.options, add, conclude);
+  conclude();
 }
 
 }  // namespace orrery::tools

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -39,14 +40,14 @@ struct ScenarioRuns {
 };
 
 struct RunRequest {
-  const scenario::Scenario& scenario;
-  RunSpec first;  ///< the other runs have the next seeds
+  std::span<const Batch> batches;
   ProcessLimits limits{};
-  BatchOptions batch{};
-  std::function<void()> on_run{};  ///< called after each
+  BatchOptions options{};
+  std::function<void(const sim::Plan&)> on_run{};  ///< called after each
 };
 
-/// Makes all runs, or as many as finish before an interrupt. Returns nothing if none did.
-[[nodiscard]] std::optional<ScenarioRuns> run_scenario(const RunRequest& request);
+/// Calls `done` with the runs of each batch in turn, until it returns false. After an interrupt, the last call has the
+/// runs that had finished, if there are any.
+void run_scenarios(const RunRequest& request, const std::function<bool(ScenarioRuns)>& done);
 
 }  // namespace orrery::tools

@@ -2,6 +2,7 @@
 #include "tools/engine/executor/executor.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <string>
 #include <variant>
 #include <vector>
@@ -89,6 +90,36 @@ TEST_CASE("a batch goes on with the next seed after a run kills its process") {
   const std::vector<std::uint64_t> violations = failed_seeds("claim");
   CHECK(violations.size() >= 2);
   CHECK(failed_seeds("leave") == violations);
+}
+
+/// The outcome of each scenario's run with a seed at which the mutants show. The caller stops after `most` of them.
+std::vector<sim::RunOutcome> outcomes_of(const std::vector<std::string_view>& mutants, std::size_t most = 100) {
+  const std::uint64_t seed = failing_seed();
+  std::deque<scenario::Scenario> scenarios;
+  std::vector<Batch> batches;
+  for (const std::string_view mutant : mutants) {
+    const scenario::Scenario& scenario = scenarios.emplace_back(planted_with(mutant));
+    batches.push_back({&scenario, spec_of(scenario.plan, seed)});
+  }
+  std::vector<sim::RunOutcome> outcomes;
+  Executor({.time = std::chrono::milliseconds(300)})
+      .run_batches(
+          batches, {}, [&](const Execution& execution) { outcomes.push_back(execution.result.outcome); },
+          [&] { return outcomes.size() < most; });
+  return outcomes;
+}
+
+TEST_CASE("scenarios share a process until one kills it, which is the result of that one alone") {
+  using enum sim::RunOutcome;
+  // The mutant `remember` passes only in the first run of a process.
+  CHECK(outcomes_of({"remember", "remember", "segfault", "remember", "loop", "remember", "leave"}) ==
+        std::vector{pass, violation, crash, pass, hang, pass, crash});
+}
+
+TEST_CASE("no scenario starts after the caller has stopped") {
+  using enum sim::RunOutcome;
+  CHECK(outcomes_of({"remember", "claim", "loop"}, 2) == std::vector{pass, violation});
+  CHECK(outcomes_of({"leave", "claim"}, 1) == std::vector{crash});
 }
 
 TEST_CASE("a rerun that is the same run returns its result, and any other is nondeterminism") {
