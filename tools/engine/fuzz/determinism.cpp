@@ -6,6 +6,7 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -219,21 +220,24 @@ void PassingSample::check(const std::vector<scenario::Scenario>& scenarios, cons
   if (std::ranges::any_of(report.groups,
                           [](const auto& each) { return each.second.failure.claim == campaign::nondeterminism; }))
     return;
-  for (const auto& [index, sample] : by_scenario_) {
-    const scenario::Scenario& scenario = scenarios[index];
-    const std::vector<Group>& runs = sample.runs;
-    if (scenario.system->runs_programs && sample.offered < seeds_of_binaries_min) continue;
+  std::vector<const Group*> runs;
+  for (const auto& [index, sample] : by_scenario_)
+    if (!scenarios[index].system->runs_programs || sample.offered >= seeds_of_binaries_min)
+      for (const Group& run : sample.runs) runs.push_back(&run);
+  const auto repeat = [&](std::size_t i) {
+    const Group& run = *runs[i];
+    const scenario::Scenario& scenario = scenarios[run.scenario];
     // Among few seeds, this one may have been the first of its worker.
-    const bool runs_twice = !scenario.system->runs_programs && runs.size() == 1;
-    const auto repeat = [&](std::size_t i) {
-      return how_it_differs(RepresentativeRun(scenario, limits, runs[i]), runs[i], runs_twice);
-    };
-    for (const auto& [i, answer] : run_in_fresh_processes(limits, runs.size(), repeat)) {
-      if (difference_in(answer).empty()) continue;
-      const campaign::Failure failure = as_nondeterminism(scenario, limits, runs[i], difference_in(answer));
-      report.add_failure({.scenario = index, .seed = runs[i].seed, .failure = failure});
-      break;
-    }
+    const bool runs_twice = !scenario.system->runs_programs && by_scenario_.at(run.scenario).runs.size() == 1;
+    return how_it_differs(RepresentativeRun(scenario, limits, run), run, runs_twice);
+  };
+  std::set<std::uint64_t> reported;  // scenarios
+  for (const auto& [i, answer] : run_in_fresh_processes(limits, runs.size(), repeat)) {
+    const Group& run = *runs[i];
+    const std::string how = difference_in(answer);
+    if (how.empty() || !reported.insert(run.scenario).second) continue;
+    const campaign::Failure failure = as_nondeterminism(scenarios[run.scenario], limits, run, how);
+    report.add_failure({.scenario = run.scenario, .seed = run.seed, .failure = failure});
   }
 }
 
