@@ -264,7 +264,7 @@ int run_command(Console& console, RunOptions options) {
     console.err << fmt::format("interrupted: {} of {} done\n", grouped(done), counted(count_runs(scenarios), "run"));
     return interrupted;
   }
-  return exit_status_of(tallies_of(results, skipped));
+  return exit_status_of(results, skipped);
 }
 
 }  // namespace

@@ -147,9 +147,10 @@ void write_operations(Paragraph& paragraph, const ShownRuns& result) {
   if (result.plan->streams.empty()) return;
   std::vector<std::string> parts;
   const auto total = [&](std::string_view what) {
+    const std::string ending = fmt::format(".ops.{}", what);
     std::uint64_t count = 0;
     for (const auto& [name, value] : result.statistics)
-      if (name.ends_with(fmt::format(".ops.{}", what))) count += static_cast<std::uint64_t>(value);
+      if (name.ends_with(ending)) count += static_cast<std::uint64_t>(value);
     return count;
   };
   const auto add = [&](std::uint64_t count, std::string_view what) {
@@ -352,12 +353,12 @@ void write_paragraph(Console& console, const ShownRuns& result, bool with_measur
 }
 
 /// `5 results: 3 passed, 2 undecided`.
-std::string verdict_counts(const std::vector<Tally>& tallies) {
+std::string verdict_counts(std::span<const TestVerdict> verdicts) {
   std::vector<std::string> parts;
   for (const TestVerdict verdict : {TestVerdict::passed, TestVerdict::violated, TestVerdict::undecided})
-    if (const auto count = std::ranges::count(tallies, verdict, &Tally::verdict))
+    if (const auto count = std::ranges::count(verdicts, verdict))
       parts.push_back(fmt::format("{} {}", count, opening_word(verdict)));
-  return fmt::format("{}: {}", counted(tallies.size(), "result"), diagrams::joined(parts));
+  return fmt::format("{}: {}", counted(verdicts.size(), "result"), diagrams::joined(parts));
 }
 
 /// Whether its row in a table leaves nothing that a reader should know.
@@ -379,9 +380,9 @@ void write_results(Console& console, std::span<const ShownRuns> results) {
   if (has_table) {
     const MeasuredRow& first = rows.front();
     const bool has_equal_runs = std::ranges::count(rows, first.runs, &MeasuredRow::runs) == std::ssize(rows);
-    const std::vector<Tally> tallies = tallies_of(results);
-    write_heading(console, worst_verdict(tallies),
-                  worst_verdict(tallies) == TestVerdict::passed ? "" : verdict_counts(tallies), first.scenario,
+    const std::vector<TestVerdict> verdicts = verdicts_of(results);
+    const TestVerdict worst = std::ranges::max(verdicts);
+    write_heading(console, worst, worst == TestVerdict::passed ? "" : verdict_counts(verdicts), first.scenario,
                   first.file + (has_equal_runs ? ", " + counted(first.runs, "run") + " each" : ""));
     write_table(console, rows);
   }
@@ -396,14 +397,14 @@ void write_summary(Console& console, std::span<const ShownRuns> results, const c
     const Doubt& doubt = tally.obligations.begin()->second.doubt;
     write_heading(console, tally.verdict(), doubt.reason, skipped.scenarios[i].file, doubt.remedy);
   }
-  const std::vector<Tally> tallies = tallies_of(results, skipped);
-  const TestVerdict worst = worst_verdict(tallies);
-  if (tallies.size() > 1 && (console.verbosity >= 0 || worst != TestVerdict::passed))
-    console.out << console.painted(worst == TestVerdict::passed ? Paint::good : Paint::bad, verdict_counts(tallies))
-                << '\n';
-  const auto failed = std::ranges::find(tallies, TestVerdict::violated, &Tally::verdict);
-  if (failed != tallies.end())
-    console.out << results[static_cast<std::size_t>(failed - tallies.begin())].reproduce << '\n';
+  const std::vector<TestVerdict> verdicts = verdicts_of(results, skipped);
+  if (verdicts.empty()) return;
+  const auto worst = std::ranges::max_element(verdicts);
+  const bool has_passed = *worst == TestVerdict::passed;
+  if (verdicts.size() > 1 && (console.verbosity >= 0 || !has_passed))
+    console.out << console.painted(has_passed ? Paint::good : Paint::bad, verdict_counts(verdicts)) << '\n';
+  if (*worst == TestVerdict::violated)
+    console.out << results[static_cast<std::size_t>(worst - verdicts.begin())].reproduce << '\n';
 }
 
 }  // namespace orrery::tools

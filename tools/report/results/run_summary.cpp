@@ -19,6 +19,8 @@
 namespace orrery::tools {
 namespace {
 
+constexpr std::size_t complete_records_max = 25'000;
+
 template <class... Kinds>
 bool holds_one_of(const trace::TraceRecord& record) {
   return (std::holds_alternative<Kinds>(record.what) || ...);
@@ -42,10 +44,12 @@ RunSummary::RunSummary(const sim::Plan& plan, std::vector<std::string> show)
       show_(std::move(show)),
       trace_{trace::header_of(plan, {.build = {}, .overrides = {}, .showing = showing_of(system_)}), {}, {}},
       is_complete_(!sim::backend_of(system_).runs_binaries),
-      roles_(plan.nodes.size()) {}
+      roles_(plan.nodes.size()) {
+  // Records are large, so growing step by step would cost as much as making them. A few may come beyond the limit.
+  if (is_complete_) trace_.records.reserve(complete_records_max + complete_records_max / 10);
+}
 
 void RunSummary::take(const trace::TraceRecord& record) {
-  constexpr std::size_t complete_records_max = 25'000;
   std::vector<trace::TraceRecord>& records = trace_.records;
   auto first_new = std::ssize(records);
   translator_.add(record);
@@ -107,9 +111,9 @@ void RunSummary::on_finish(const sim::World& world, NodeId node, const Finish& f
   if (operations_.erase(finish.operation.value) > 0) Recorder::on_finish(world, node, finish);
 }
 
-std::vector<RunSummary::Line> RunSummary::lines() const {
+std::vector<RunSummary::Line> RunSummary::lines() {
   constexpr std::size_t leading_max = 14;
-  const diagrams::Recording recording = diagrams::recording_of(trace_);
+  const diagrams::Recording recording = diagrams::recording_of(std::move(trace_));
   const diagrams::EventGraph graph = diagrams::graph_of(recording, !show_.empty());
   std::vector<diagrams::KeyEvent> events = diagrams::key_events_of(graph);
   std::erase_if(events, [](const diagrams::KeyEvent& key) { return key.is_implied; });

@@ -27,8 +27,9 @@ class RunSummary final : public trace::Recorder {
   /// `plan` outlives it. If all entries of `show` match, they and the faults are the leading lines.
   explicit RunSummary(const sim::Plan& plan, std::vector<std::string> show = {});
 
-  /// In time order, and without the violation, which a report gives first. REQUIRES: finish() was called.
-  [[nodiscard]] std::vector<Line> lines() const;
+  /// In time order, and without the violation, which a report gives first. REQUIRES: finish() was called, and this
+  /// was not, because it uses up the records.
+  [[nodiscard]] std::vector<Line> lines();
 
   void on_event(const sim::World& world, const sim::Event& event) override;
   void on_send(const sim::World& world, sim::SendId send, sim::Link link, const Message& message,

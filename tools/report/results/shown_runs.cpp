@@ -133,12 +133,19 @@ std::optional<std::uint64_t> ShownRuns::seed_to_replay() const {
   return failed.empty() ? first().seed : failed.front().seed;
 }
 
-std::vector<Tally> tallies_of(std::span<const ShownRuns> results, const campaign::Report& skipped) {
-  std::vector<Tally> all;
+std::vector<TestVerdict> verdicts_of(std::span<const ShownRuns> results, const campaign::Report& skipped) {
+  std::vector<TestVerdict> all;
   all.reserve(results.size() + skipped.scenarios.size());
-  for (const ShownRuns& each : results) all.push_back(each.tally);
-  for (std::size_t i = 0; i < skipped.scenarios.size(); ++i) all.push_back(campaign::tally_of(skipped, i));
+  for (const ShownRuns& each : results) all.push_back(each.tally.verdict());
+  for (const Tally& each : campaign::tallies_of(skipped)) all.push_back(each.verdict());
   return all;
+}
+
+ExitStatus exit_status_of(std::span<const ShownRuns> results, const campaign::Report& skipped) {
+  std::vector<Tally> tallies = campaign::tallies_of(skipped);
+  const auto worst = std::ranges::max_element(results, {}, [](const ShownRuns& each) { return each.tally.verdict(); });
+  if (worst != results.end()) tallies.push_back(worst->tally);
+  return exit_status_of(tallies);
 }
 
 }  // namespace orrery::tools

@@ -53,6 +53,8 @@ struct ShownRuns : ScenarioRuns {
 };
 
 /// `skipped`: a report of the files of a directory that could not be run.
-[[nodiscard]] std::vector<Tally> tallies_of(std::span<const ShownRuns> results, const campaign::Report& skipped = {});
+[[nodiscard]] std::vector<TestVerdict> verdicts_of(std::span<const ShownRuns> results,
+                                                   const campaign::Report& skipped = {});
+[[nodiscard]] ExitStatus exit_status_of(std::span<const ShownRuns> results, const campaign::Report& skipped);
 
 }  // namespace orrery::tools
