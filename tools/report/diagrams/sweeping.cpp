@@ -208,14 +208,25 @@ diagrams::SweepResults run_sweep(const std::vector<scenario::Scenario>& scenario
                                  const Overrides& overrides, Console& console) {
   SweepCollector collector(scenarios, drawing, overrides);
   std::uint64_t all = 0;
-  for (const scenario::Scenario& each : scenarios) all += each.plan.runs;
-  Progress progress(console, all);
+  std::vector<Batch> batches;
   for (const scenario::Scenario& each : scenarios) {
-    const std::vector<sim::RunResult> runs = runs_of(each, progress);
+    all += each.plan.runs;
+    batches.push_back({&each, spec_of(each.plan)});
+  }
+  Progress progress(console, all);
+  std::vector<sim::RunResult> runs;  // of one point
+  const auto add_run = [&](Execution execution) {
+    runs.push_back(std::move(execution.result));
+    progress.advance(scenarios.front().plan.name);
+  };
+  Executor().run_batches(batches, {}, add_run, [&] {
     std::vector<const sim::RunResult*> pointers;
+    pointers.reserve(runs.size());
     for (const sim::RunResult& run : runs) pointers.push_back(&run);
     collector.add(pointers);
-  }
+    runs.clear();
+    return true;
+  });
   progress.clear();
   return collector.take();
 }
