@@ -24,9 +24,10 @@ class OperationReader {
     result.id = id;
     result.timeout = timeout;
     const JsonValue* const expect = given(element, "expect");
-    // A scenario may ask for an unknown node on purpose, and a saved failure repeats what its scenario asked for.
+    // A scenario may ask for an unknown node on purpose: it expects the failure, or mixes bad requests into some of its
+    // seeds, where a failure is still a doubt. A saved failure repeats what its scenario asked for.
     const bool checks_nodes = (expect == nullptr || expect->text.find("fail") == std::string::npos) &&
-                              given(binding_.root, "origin") == nullptr;
+                              given(element, "chance") == nullptr && given(binding_.root, "origin") == nullptr;
     if (const JsonValue* op = given(element, "op"))
       command(*op, checks_nodes, result);
     else

@@ -186,6 +186,12 @@ class Effects(Commands):
             self.write({**RAFT, "faults": [{"at": "2s", "op": command}]})
             self.assertRegex(self.call("run", "s.json", status=2).stderr, 'unknown node "m4".*did you mean "n4"')
 
+    def test_a_command_with_a_chance_may_name_an_unknown_node_but_has_to_succeed(self):
+        """The swarm of the sharded store had such a command in 6dbf2c02."""
+        doubts = self.doubts(4, "run", system={"kind": "sharded-kv"},
+                             faults=[{"id": "nobody", "chance": 1, "at": "2s", "op": "join n99"}])
+        self.assertIn("`join n99`", doubts["script:nobody"]["reason"])
+
     def test_a_command_needs_no_workload_and_no_client(self):
         for command in ("run", "fuzz"):
             self.doubts(0, command, system={"kind": "placement", "nodes": 5, "algorithm": "ring"}, workload=[],
