@@ -96,18 +96,22 @@ void Exposure::note_change(const World& world, const Faults& faults, const Writt
 void Exposure::note(const Faults& faults, std::uint64_t attempts, std::uint64_t open,
                     const std::function<std::uint64_t()>& checks) {
   seen_ = faults.tally();
-  for (std::size_t i = 0; i < readings_.size(); ++i) {
-    Readings& own = readings_[i];
-    const Action& action = faults.plan().faults[i];
-    if (faults.actions()[i].fired == 0 || !counts_as_fault(action)) continue;
-    const bool has_started = std::exchange(own.fired, faults.actions()[i].fired) < faults.actions()[i].fired;
+  for (; starts_seen_ < faults.starts().size(); ++starts_seen_) {
+    const std::uint32_t index = faults.starts()[starts_seen_];
+    const Action& action = faults.plan().faults[index];
+    if (!counts_as_fault(action)) continue;
+    Readings& own = readings_[index];
     if (!own.checks_before) own.checks_before = checks();
-    if (attempts == 0 && faults.state().faults.at(action.id).active == 0 &&
-        !fault_kind(action.verb).is(FaultKind::persists))
-      own.attempts_before.reset();
-    else if (has_started && !own.attempts_before)
-      own.attempts_before = attempts - open;
+    if (own.attempts_before) continue;
+    own.attempts_before = attempts - open;
+    if (attempts == 0 && !fault_kind(action.verb).is(FaultKind::persists)) awaiting_load_.push_back(index);
   }
+  if (attempts > 0) return;
+  std::erase_if(awaiting_load_, [&](std::uint32_t index) {
+    const bool is_over = faults.state().faults.at(faults.plan().faults[index].id).active == 0;
+    if (is_over) readings_[index].attempts_before.reset();
+    return is_over;
+  });
 }
 
 std::optional<std::uint64_t> Exposure::earliest(std::optional<std::uint64_t> Readings::*reading, const World& world,

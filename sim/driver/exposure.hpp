@@ -44,7 +44,6 @@ class Exposure {
  private:
   /// Each fault has its own, because only the end of the run tells which had an effect.
   struct Readings {
-    std::uint64_t fired = 0;
     std::optional<std::uint64_t> checks_before;  ///< its first start
     std::optional<std::uint64_t>
         attempts_before;  ///< the operations that were over at its first start that the load met
@@ -66,6 +65,8 @@ class Exposure {
   std::vector<std::size_t> effective_changes_;
   std::optional<std::uint64_t> checks_before_change_;  // at the first effect of such an operation
   std::vector<Readings> readings_;                     // in the order of Plan::faults
+  std::size_t starts_seen_ = 0;                        // of Faults::starts()
+  std::vector<std::uint32_t> awaiting_load_;           // actions that meet the load only if they last until it begins
 };
 
 }  // namespace orrery::sim

@@ -183,6 +183,7 @@ void FaultTriggers::note_target(std::uint32_t index) {
 void FaultTriggers::note_start(std::uint32_t index, bool lacks_effect) {
   ActionState& state = actions_[index];
   ++state.fired;
+  starts_.push_back(index);
   if (!lacks_effect) return;
   ++state.skipped;
   ++state.without_effect;

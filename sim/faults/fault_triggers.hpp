@@ -8,6 +8,7 @@
 #include <optional>
 #include <vector>
 
+#include "algorithms/process/shared.hpp"
 #include "sim/plan/plan.hpp"
 #include "sim/scripting/evaluate.hpp"
 #include "sim/scripting/scripts.hpp"
@@ -46,6 +47,8 @@ class FaultTriggers {
   FaultTriggers(std::shared_ptr<const Plan> plan, bool in_time);
 
   [[nodiscard]] const std::vector<ActionState>& actions() const { return actions_; }
+  /// The action of each start so far, in order.
+  [[nodiscard]] const Chunked<std::uint32_t>& starts() const { return starts_; }
   /// How many of the actions that liveness checks wait for are not exhausted.
   struct Awaited {
     std::uint32_t faults = 0;
@@ -104,6 +107,7 @@ class FaultTriggers {
 
   std::shared_ptr<const Plan> plan_;
   std::vector<ActionState> actions_;
+  Chunked<std::uint32_t> starts_;
   Watchlist conditions_;                                 // of the actions that are armed
   std::vector<std::uint32_t> without_target_;            // the actions that are `waiting`, ascending
   std::vector<bool> targets_follow_roles_;               // by action

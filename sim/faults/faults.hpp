@@ -69,6 +69,8 @@ class Faults {
   [[nodiscard]] const MeasureRecorder& meter() const { return *state_.meter; }
   /// In the order of Plan::faults.
   [[nodiscard]] const std::vector<ActionState>& actions() const { return triggers_.actions(); }
+  /// The action of each start so far, in order.
+  [[nodiscard]] const Chunked<std::uint32_t>& starts() const { return triggers_.starts(); }
   /// How often an action hit a target that was up. For a fault of messages, that is the number of messages that it hit.
   [[nodiscard]] std::uint64_t fired(const World& world, std::size_t action) const;
   /// Whether it fired, and changed what happened to a message, a write, or a node that takes part.

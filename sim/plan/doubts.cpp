@@ -31,22 +31,28 @@ std::string full_remedy(const Doubt& doubt, bool can_dismiss, Audience audience)
   return fmt::format(R"({}add "!{}" to "check" to accept this)", first, doubt.name);
 }
 
+Obligation* ObligationWriter::find(std::string_view id) const {
+  for (; indexed_ < list_.size(); ++indexed_) positions_.try_emplace(list_[indexed_].id, indexed_);
+  const auto found = positions_.find(id);
+  return found == positions_.end() ? nullptr : &list_[found->second];
+}
+
 Obligation& ObligationWriter::count(std::string id, std::uint64_t met, const DoubtSpec& spec, std::string reason,
                                     std::string_view remedy) {
-  auto found = std::ranges::find(list_, id, &Obligation::id);
-  if (found == list_.end())
-    found = list_.insert(
-        found, {.id = std::move(id),
-                .level = stance_on(spec, stances_) == Stance::open ? ObligationLevel::wanted : ObligationLevel::waived,
-                .doubt = {std::string(spec.name), spec.kind, std::move(reason),
-                          std::string(remedy.empty() ? spec.remedy : remedy)},
-                .can_dismiss = true});
+  Obligation* found = find(id);
+  if (found == nullptr)
+    found = &list_.emplace_back(Obligation{
+        .id = std::move(id),
+        .level = stance_on(spec, stances_) == Stance::open ? ObligationLevel::wanted : ObligationLevel::waived,
+        .doubt = {std::string(spec.name), spec.kind, std::move(reason),
+                  std::string(remedy.empty() ? spec.remedy : remedy)},
+        .can_dismiss = true});
   found->met += met;
   return *found;
 }
 
 void ObligationWriter::waive(std::string id, std::uint64_t met, std::string reason) {
-  if (const auto found = std::ranges::find(list_, id, &Obligation::id); found != list_.end())
+  if (Obligation* const found = find(id))
     found->met += met;
   else
     list_.push_back({std::move(id), met, ObligationLevel::waived, {"", DoubtKind::unexercised, std::move(reason)}});
@@ -56,9 +62,14 @@ Obligation& ObligationWriter::raise(const DoubtSpec& spec, std::string reason, s
   return count(std::string(spec.name), 0, spec, std::move(reason), remedy);
 }
 
+void ObligationWriter::replace(Obligation obligation) {
+  Obligation* const found = find(obligation.id);
+  (found != nullptr ? *found : list_.emplace_back()) = std::move(obligation);
+}
+
 bool ObligationWriter::is_open(std::string_view id) const {
-  const auto found = std::ranges::find(list_, id, &Obligation::id);
-  return found != list_.end() && found->met == 0 && found->level != ObligationLevel::waived;
+  const Obligation* const found = find(id);
+  return found != nullptr && found->met == 0 && found->level != ObligationLevel::waived;
 }
 
 }  // namespace orrery::sim

@@ -3,7 +3,10 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -83,7 +86,7 @@ enum class Audience : std::uint8_t { scenario, test };
 /// until the next call. A `remedy` replaces that of `spec`, unless it is empty.
 class ObligationWriter {
  public:
-  /// Both must outlive it.
+  /// Both must outlive it. Meanwhile, others may append to the list, but not reorder it or change an ID.
   ObligationWriter(std::vector<Obligation>& list, const Stances& stances) : list_(list), stances_(stances) {}
 
   /// Something that was asked for has happened `met` times. `reason` applies if that is 0. If the ID is in the list
@@ -94,13 +97,20 @@ class ObligationWriter {
   void waive(std::string id, std::uint64_t met, std::string reason);
   /// A doubt about the run as a whole.
   Obligation& raise(const DoubtSpec& spec, std::string reason, std::string_view remedy = {});
+  /// Adds it in place of any other with its ID.
+  void replace(Obligation obligation);
 
   /// Whether the list has this obligation, and it was neither met nor waived.
   [[nodiscard]] bool is_open(std::string_view id) const;
 
  private:
+  /// Null if the list has none with this ID.
+  [[nodiscard]] Obligation* find(std::string_view id) const;
+
   std::vector<Obligation>& list_;
   const Stances& stances_;
+  mutable std::map<std::string, std::size_t, std::less<>> positions_;  // of the first `indexed_` in the list
+  mutable std::size_t indexed_ = 0;
 };
 
 }  // namespace orrery::sim

@@ -74,8 +74,7 @@ class ExpectationObligations {
   /// What `run` expects of every run, a campaign expects of some seed.
   void list_campaign_expectations() {
     const auto expect = [this](std::string id, bool is_met, std::string reason, std::string_view remedy) {
-      std::erase_if(result_.remarks.obligations, [&](const Obligation& each) { return each.id == id; });
-      result_.remarks.obligations.push_back(
+      list_.replace(
           {std::move(id),
            is_met ? 1U : 0U,
            ObligationLevel::expected,

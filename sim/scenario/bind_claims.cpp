@@ -312,8 +312,7 @@ class ClaimsBinder {
     const auto name = read_.name(*id, "an id");
     if (name && sim::contains(names_, *name))
       read_.fail(*id, fmt::format("the system already has a property or property group named \"{}\"", *name));
-    for (const sim::WrittenClaim& other : plan_.written_claims)
-      if (name && other.id == *name) read_.fail(*id, fmt::format("duplicate id \"{}\" in this list", *name));
+    if (name && !written_ids_.insert(*name).second) read_.fail(*id, fmt::format("duplicate id \"{}\" in this list", *name));
     const JsonValue* condition = nullptr;
     for (const std::string_view kind : enum_names<sim::WrittenClaim::Kind>)
       if (const JsonValue* value = given(item, kind)) {
@@ -347,6 +346,7 @@ class ClaimsBinder {
   std::vector<DoubtSpec> doubts_ = sim::doubts_of(binding_.system);
   std::vector<std::pair<const JsonValue*, const DoubtSpec*>> promoted_;
   std::vector<std::string> names_;  // of properties, groups and doubts
+  std::set<std::string> written_ids_;
   Selection added_;
   Selection excluded_;
   std::set<std::string> expected_;  // the names in the entries of "expect" that apply

@@ -192,6 +192,13 @@ class Effects(Commands):
                              faults=[{"id": "nobody", "chance": 1, "at": "2s", "op": "join n99"}])
         self.assertIn("`join n99`", doubts["script:nobody"]["reason"])
 
+    def test_the_rest_of_a_long_script_has_one_cause_and_is_printed_once(self):
+        script = [{"clients": "a", "ops": [{"op": "put x 1"}] * 1000}]
+        doubts = self.doubts(4, "run", duration="2s", workload=script)
+        self.assertGreater(len(doubts), 500)
+        self.assertEqual(len([each for each in doubts.values() if not each.get("cause")]), 1)
+        self.assertEqual(self.call("run", "s.json", status=4).stdout.count("also: "), 1)
+
     def test_a_command_needs_no_workload_and_no_client(self):
         for command in ("run", "fuzz"):
             self.doubts(0, command, system={"kind": "placement", "nodes": 5, "algorithm": "ring"}, workload=[],

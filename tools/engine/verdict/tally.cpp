@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <tuple>
 
 namespace orrery::tools {
@@ -62,20 +63,37 @@ bool lacks_evidence(const Obligation& obligation) {
          obligation.level != ObligationLevel::waived;
 }
 
-/// The last unmet obligation in the chain of causes. If the chain ends in a cycle, the one with the lowest ID in it.
-std::string root_cause_of(const Tally& tally, std::string_view id) {
-  std::vector<std::string> chain{std::string(id)};
-  for (;;) {
-    const auto cause = tally.obligations.find(tally.obligations.at(chain.back()).cause);
-    if (cause == tally.obligations.end() || tally.state_of(cause->second) != ObligationState::open) break;
-    if (const auto cycle = std::ranges::find(chain, cause->first); cycle != chain.end()) {
-      chain = {*std::min_element(cycle, chain.end())};
-      break;
+/// Follows the causes of open obligations, each of them once.
+class RootCauses {
+ public:
+  explicit RootCauses(const Tally& tally) : tally_(tally) {}
+
+  /// The last open obligation in the chain of causes. If the chain ends in a cycle, the one with the lowest ID in it.
+  /// Empty if that is `id` itself.
+  [[nodiscard]] std::string of(const std::string& id) {
+    std::vector<std::string_view> chain;
+    const std::string* last = &id;
+    for (const std::string* next = last; next != nullptr; next = open_cause_of(*last)) {
+      last = next;
+      if (!roots_.try_emplace(*last).second) break;
+      chain.emplace_back(*last);
     }
-    chain.push_back(cause->first);
+    std::string_view root = roots_.at(*last);
+    if (root.empty()) root = *std::min_element(std::ranges::find(chain, *last), chain.end());
+    for (const std::string_view each : chain) roots_[each] = root;
+    return root == id ? "" : std::string(root);
   }
-  return chain.back() == id ? "" : chain.back();
-}
+
+ private:
+  [[nodiscard]] const std::string* open_cause_of(const std::string& id) const {
+    const auto cause = tally_.obligations.find(tally_.obligations.at(id).cause);
+    const bool is_open = cause != tally_.obligations.end() && tally_.state_of(cause->second) == ObligationState::open;
+    return is_open ? &cause->first : nullptr;
+  }
+
+  const Tally& tally_;
+  std::map<std::string_view, std::string_view> roots_;  // empty for those in the chain that is being followed
+};
 
 }  // namespace
 
@@ -176,9 +194,10 @@ ObligationState Tally::state_of(const ObligationTally& obligation) const {
 std::vector<ListedObligation> Tally::listed() const {
   std::vector<ListedObligation> all;
   all.reserve(obligations.size());
+  RootCauses roots(*this);
   for (const auto& [id, each] : obligations) {
     const ObligationState state = state_of(each);
-    all.push_back({each, id, state, state == ObligationState::open ? root_cause_of(*this, id) : ""});
+    all.push_back({each, id, state, state == ObligationState::open ? roots.of(id) : ""});
   }
   return all;
 }

@@ -2,6 +2,8 @@
 #include "tools/report/verdict/tally_text.hpp"
 
 #include <map>
+#include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -42,6 +44,10 @@ std::vector<std::string> DoubtText::details() const {
 
 std::vector<DoubtText> doubt_texts(const Tally& tally, sim::Audience audience) {
   const std::vector<ListedObligation> open = tally.listed(ObligationState::open);
+  std::map<std::string_view, std::vector<std::string>> effects;  // by their root cause
+  std::set<std::pair<std::string_view, std::string_view>> seen;  // a script may have many equal operations
+  for (const ListedObligation& each : open)
+    if (seen.emplace(each.root_cause, each.doubt.reason).second) effects[each.root_cause].push_back(each.doubt.reason);
   std::vector<DoubtText> texts;
   for (const ListedObligation& each : open) {
     if (!each.root_cause.empty()) continue;
@@ -51,8 +57,7 @@ std::vector<DoubtText> doubt_texts(const Tally& tally, sim::Audience audience) {
     DoubtText& text =
         texts.emplace_back(DoubtText{each, fmt::format("{}{}: {}", each.doubt.name, frequency, each.doubt.reason)});
     text.remedy = sim::full_remedy(each.doubt, each.can_dismiss, audience);
-    for (const ListedObligation& other : open)
-      if (other.root_cause == each.id) text.effects.push_back(other.doubt.reason);
+    text.effects = std::move(effects[each.id]);
   }
   sort_stably(texts, {}, [](const DoubtText& each) { return each.obligation.doubt.name; });
   return texts;
