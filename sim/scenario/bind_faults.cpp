@@ -9,6 +9,7 @@
 #include "sim/language/nearest.hpp"
 #include "sim/language/words.hpp"
 #include "sim/plan/backend.hpp"
+#include "sim/run/run.hpp"
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/machine_faults.hpp"
 #include "sim/scenario/meant.hpp"
@@ -381,7 +382,8 @@ class ActionBinder {
   void check_frequencies() const {
     const Duration end = action_.until_time.value_or(binding_.plan.duration - binding_.plan.calm);
     const Duration span = end - std::max(action_.from, action_.at.value_or(Spread()).upper());
-    if (action_.every && !action_.times) check_frequency(binding_, read_, *at("every"), action_.every->upper(), span);
+    const bool ends_in_time = action_.times && *action_.times <= sim::RunLimits().events;
+    if (action_.every && !ends_in_time) check_frequency(binding_, read_, *at("every"), action_.every->upper(), span);
     if (action_.interval == Duration(0)) return;
     const auto load = std::ranges::find(binding_.workloads, action_.workload, &Binding::WorkloadCast::id);
     check_frequency(binding_, read_, *at("rate"), action_.interval, action_.lasting ? action_.lasting->upper() : span,

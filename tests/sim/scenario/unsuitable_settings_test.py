@@ -226,7 +226,7 @@ class SampleOfKeys(Commands):
 
 
 class Runaways(Commands):
-    LIMIT = "this is too frequent: 10000000000 times in 10s, but a run is limited to 100000000 events"
+    LIMIT = "this is too frequent: up to 10000000000 times in 10s, but a run is limited to 100000000 events"
     LOAD = {"id": "w", "kind": "kv", "clients": 2, "rate": "10/s"}
 
     def validate(self, status, system=None, **keys):
@@ -253,6 +253,7 @@ class Runaways(Commands):
     def test_a_fault_is_refused_unless_it_stops_recurring(self):
         fault = {"every": "1ns", "crash": "n1", "for": "1ns"}
         self.assert_refused("/faults/0/every", self.LIMIT, faults=[fault])
+        self.assert_refused("/faults/0/every", self.LIMIT, faults=[fault | {"times": 1_000_000_000}])
         self.validate(0, faults=[fault | {"times": 3}])
 
     def test_a_rate_is_refused_unless_it_is_brief(self):
