@@ -37,7 +37,9 @@ std::optional<Ratio> parse_weight(std::string_view text) {
 Message parse_reweigh(Arguments arguments) {
   if (arguments.size() != 2) throw OperationError("expected `weight NODE WEIGHT`");
   const auto weight = parse_weight(arguments[1]);
-  if (!weight) throw OperationError(fmt::format("{} is not a valid weight: expected a number above 0 and below 1000000", arguments[1]));
+  if (!weight)
+    throw OperationError(
+        fmt::format("{} is not a valid weight: expected a number above 0 and below 1000000", arguments[1]));
   return Message::of(Reweigh{std::string(arguments[0]), *weight});
 }
 

@@ -312,7 +312,8 @@ class ClaimsBinder {
     const auto name = read_.name(*id, "an id");
     if (name && sim::contains(names_, *name))
       read_.fail(*id, fmt::format("the system already has a property or property group named \"{}\"", *name));
-    if (name && !written_ids_.insert(*name).second) read_.fail(*id, fmt::format("duplicate id \"{}\" in this list", *name));
+    if (name && !written_ids_.insert(*name).second)
+      read_.fail(*id, fmt::format("duplicate id \"{}\" in this list", *name));
     const JsonValue* condition = nullptr;
     for (const std::string_view kind : enum_names<sim::WrittenClaim::Kind>)
       if (const JsonValue* value = given(item, kind)) {

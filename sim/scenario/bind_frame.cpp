@@ -120,8 +120,8 @@ void check_frequency(const Binding& binding, const Reader& read, const JsonValue
   span = std::clamp(std::min(span, binding.plan.duration), Duration(0), span_max);
   const std::uint64_t events = static_cast<std::uint64_t>(span / interval) * sources;
   if (const std::uint64_t limit = sim::RunLimits().events; events > limit)
-    read.fail(value, fmt::format("this is too frequent: up to {} times in {}, but a run is limited to {} events", events,
-                                 sim::text_of(span), limit));
+    read.fail(value, fmt::format("this is too frequent: up to {} times in {}, but a run is limited to {} events",
+                                 events, sim::text_of(span), limit));
 }
 
 void bind_frame(Binding& binding) {
