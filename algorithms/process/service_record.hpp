@@ -39,8 +39,8 @@ class ServiceRecord {
     Duration ended{};  ///< while it is waiting: the present time
     std::uint32_t source = 0;
     RequestResult result{};
-    Duration queued{};   ///< how much of that time it waited for its own client
-    Duration timeout{};  ///< how long its client waits for a result; 0 if that is unknown
+    Duration queued{};           ///< how much of that time it waited for its own client
+    Duration timeout{};          ///< how long its client waits for a result; 0 if that is unknown
     bool has_timed_out = false;  ///< if it is contended: measurements count it as failed all the same
   };
 

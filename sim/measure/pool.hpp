@@ -32,16 +32,16 @@ struct Pool {
   Unit unit = Unit::count;
   std::uint64_t runs = 0;  ///< that have a sample
   Distribution samples{};
-  Distribution unfinished{};    ///< those of the samples that are lower bounds
-  Distribution upper_bounds{};  ///< one for each sample
-  std::uint64_t open = 0;       ///< how many were in progress at the end, whether or not they are samples
-  std::uint64_t not_begun = 0;  ///< likewise, how many were still queued
-  SampleSum sum{};              ///< never rounded
-  std::uint64_t weight = 0;     ///< what the mean divides it by: the samples, or for a fraction its requests
+  Distribution unfinished{};       ///< those of the samples that are lower bounds
+  Distribution upper_bounds{};     ///< one for each sample
+  std::uint64_t open = 0;          ///< how many were in progress at the end, whether or not they are samples
+  std::uint64_t not_begun = 0;     ///< likewise, how many were still queued
+  SampleSum sum{};                 ///< never rounded
+  std::uint64_t weight = 0;        ///< what the mean divides it by: the samples, or for a fraction its requests
   std::int64_t longest_ended = 0;  ///< of those that the unfinished samples can be compared with
-  RankedRun most_open{};  ///< by its longest open time, or by how much its fraction could grow
-  RankedRun highest{};    ///< by its own figure, if the pool is that of a limit
-  RankedRun lowest{};     ///< likewise, negated
+  RankedRun most_open{};           ///< by its longest open time, or by how much its fraction could grow
+  RankedRun highest{};             ///< by its own figure, if the pool is that of a limit
+  RankedRun lowest{};              ///< likewise, negated
   bool is_rounded = false;
 
   void join(const Pool& other);

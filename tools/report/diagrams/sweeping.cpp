@@ -46,6 +46,7 @@ std::string title_of_statistic(const System& system, const std::string& name) {
 
 std::vector<std::string> swept_paths(const scenario::Scenario& scenario) {
   std::vector<std::string> paths;
+  paths.reserve(scenario.document.swept.size());
   for (const auto& [path, value] : scenario.document.swept) paths.push_back(path);
   return paths;
 }
