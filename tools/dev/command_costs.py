@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """A benchmark: the CPU time and memory of each main command, at a usual size and at ten times that.
 
-With --against, it also fuzzes the main swarms of another checkout with both programs, in turns.
+With --against, it also fuzzes the main swarms of another checkout with both programs, side by side.
 CPU time includes child processes. Memory is the peak of the largest process.
 """
 
 import argparse
+import concurrent.futures
+import functools
 import json
 import os
 import pathlib
@@ -24,6 +26,7 @@ LOCKS = {"id": "load", "kind": "locks", "clients": 4, "rate": "100/s", "job": "1
 SYSTEMS = {"sharded-kv": KV, "raft": KV, "lease-lock": LOCKS, "failover": KV}
 SWARMS = ["raft/chaos-full", "locking/lease-lock-chaos", "locking/redlock-chaos", "locking/session-lock-chaos",
           "hashing/chaos", "hashing/chaos-placement", "cluster/failover-chaos", "cluster/cluster-chaos"]
+PROGRAM = "build/tools/orrery"
 VERDICT_STATUSES = (0, 1, 4)
 
 
@@ -158,22 +161,26 @@ def measure_commands(program: pathlib.Path, only: Sequence[str], work: pathlib.P
             print(f"{job.__name__} against {floor.__name__}, {field} at 10x: {', '.join(ratios)}")
 
 
+def fuzz_swarm(program: pathlib.Path, swarm: pathlib.Path, seeds: range, work: pathlib.Path) -> tuple[float, int]:
+    """Returns the CPU seconds and the events."""
+    directory = pathlib.Path(tempfile.mkdtemp(dir=work))
+    cost = measure([program, "fuzz", swarm, "--jobs=1", "--json", "--no-shrink", f"--seeds={seeds[0]}..{seeds[-1]}",
+                    "--out=out"], directory)
+    return cost.seconds, json.loads((directory / "printed").read_bytes())["results"][0]["events"]
+
+
 def measure_swarms(program: pathlib.Path, checkout: pathlib.Path, seeds: range, work: pathlib.Path) -> None:
-    """The programs take turns in slices of 100 seeds, so that both meet the same load on the machine."""
+    """The programs share one processor, so that both meet the same load on the machine."""
+    os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
     print(f"{'':28}{'ms a seed':>10}{'theirs':>8}{'ratio':>7}{'seeds/s':>9}{'events/s':>11}{'events ratio':>14}")
     ratios = []
     for swarm in SWARMS:
-        seconds, events = [0.0, 0.0], [0, 0]
-        for first in seeds[::100]:
-            for side, each in enumerate([program, checkout / "build/tools/orrery"]):
-                directory = pathlib.Path(tempfile.mkdtemp(dir=work))
-                command: Command = [each, "fuzz", checkout / f"scenarios/{swarm}.json", "--jobs=1", "--json",
-                                    "--no-shrink", f"--seeds={first}..{min(first + 99, seeds[-1])}", "--out=out"]
-                seconds[side] += measure(command, directory).seconds
-                events[side] += json.loads((directory / "printed").read_bytes())["results"][0]["events"]
-        ratios.append(seconds[0] / seconds[1])
-        print(f"{swarm:28}{seconds[0] * 1000 / len(seeds):10.1f}{seconds[1] * 1000 / len(seeds):8.1f}{ratios[-1]:7.2f}"
-              f"{len(seeds) / seconds[0]:9.0f}{events[0] / seconds[0]:11,.0f}{events[0] / events[1]:14.3f}", flush=True)
+        fuzz = functools.partial(fuzz_swarm, swarm=checkout / f"scenarios/{swarm}.json", seeds=seeds, work=work)
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            (seconds, events), (their_seconds, their_events) = pool.map(fuzz, [program, checkout / PROGRAM])
+        ratios.append(seconds / their_seconds)
+        print(f"{swarm:28}{seconds * 1000 / len(seeds):10.1f}{their_seconds * 1000 / len(seeds):8.1f}{ratios[-1]:7.2f}"
+              f"{len(seeds) / seconds:9.0f}{events / seconds:11,.0f}{events / their_events:14.3f}", flush=True)
     print(f"geometric mean of the ratios: {statistics.geometric_mean(ratios):.2f}")
 
 
