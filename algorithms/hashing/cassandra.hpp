@@ -24,7 +24,7 @@ struct CassandraRules {
   std::uint32_t num_tokens = 16;  ///< of a node of weight 1: the default since 4.0, before it 256
   std::map<std::string, std::vector<std::int64_t>> tokens{};  ///< by node
 
-  /// Throws PlacementError if there are no tokens, two nodes share a token, or there are more than 67108864 tokens.
+  /// Throws PlacementError if there are no tokens, two nodes share a token, or there are more than Ring::points_max.
   [[nodiscard]] std::vector<Circle<Value>::Point> points(const Members& members) const;
   [[nodiscard]] Value place_of(std::string_view key) const;
 };

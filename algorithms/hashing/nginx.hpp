@@ -18,7 +18,7 @@ struct NginxRules {
   using Value = std::uint32_t;
   static constexpr std::string_view algorithm = "nginx";
 
-  /// Throws PlacementError if a weight is not an integer or there are more than 67108864 points.
+  /// Throws PlacementError if a weight is not an integer or there are more than Ring::points_max points.
   [[nodiscard]] std::vector<Circle<Value>::Point> points(const Members& members) const;
   [[nodiscard]] Value place_of(std::string_view key) const;
 };
