@@ -76,7 +76,7 @@ void read_world(const Plan& plan, const World& world, RunResult& result) {
     result.faults.back().is_idle = result.faults.back().fired > 0 && !faults.had_effect(world, i);
   }
   for (const auto& [id, operation] : faults.state().operations) {
-    std::string text = operation.invoked ? "open" : "not invoked";
+    std::string text = operation.invocations > 0 ? "open" : "not invoked";
     if (operation.done) text = std::string(name_of(operation.outcome));
     if (operation.done && !operation.result.empty()) text += ' ' + operation.result;
     result.operations[id] = text;

@@ -197,6 +197,18 @@ void list_scripted(ObligationCollector& run, const ScriptedOperation& operation,
   run.list.count(std::move(id), is_met ? 1 : 0, doubts::operation, std::move(reason), remedy).needs_batch = is_optional;
 }
 
+/// A script with "repeat" has to reach the last operation of its last round.
+void list_rounds(ObligationCollector& run, const Script& script) {
+  const ScriptedOperation& last = script.operations.back();
+  const auto& states = faults_of(run.world).state().operations;
+  const auto found = states.find(last.id);
+  if (found == states.end()) return;  // its own obligation is open
+  run.list.count(
+      obligation_id(topics::script, last.id + ".repeat"), found->second.invocations / script.repeat, doubts::operation,
+      fmt::format("the run ended before the scripted operation `{}` had begun {} times", last.text, script.repeat),
+      R"(set a longer "duration", or a lower "repeat")");
+}
+
 }  // namespace
 
 void list_script_obligations(ObligationCollector& run) {
@@ -212,6 +224,7 @@ void list_script_obligations(ObligationCollector& run) {
       list_scripted(run, operation, false, previous);
       previous = obligation_id(topics::script, operation.id);
     }
+    if (script.repeat > 1 && !script.operations.empty()) list_rounds(run, script);
   }
 }
 

@@ -205,7 +205,8 @@ StepFollower::Progress StepFollower::check_action(const World& world) {
   } else {
     const auto& operations = faults.state().operations;
     const auto operation = operations.find(plan_->scripts[present().index].operations.front().id);
-    if (operation == operations.end() || !operation->second.invoked) return fail(world, "the client is down or busy");
+    if (operation == operations.end() || operation->second.invocations == 0)
+      return fail(world, "the client is down or busy");
   }
   return Progress::done;
 }

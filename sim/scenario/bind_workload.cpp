@@ -212,14 +212,16 @@ class WorkloadBinder {
     if (rate != nullptr && think != nullptr) return read_.fail(*think, "use either \"rate\" or \"think\", not both");
     if (rate == nullptr && think == nullptr)
       return read_.fail(workload, "\"rate\" is missing (or \"think\", for clients that wait for each response)");
+    const Duration span = std::min(setup.until, plan_.duration) - setup.from;
     if (think != nullptr) {
       setup.closed = true;
       setup.interval = read_.duration(*think).value_or(Duration{});
+      if (setup.timeout > Duration(0))  // the longest that an operation can take
+        check_frequency(binding_, read_, *think, setup.interval + setup.timeout, span, clients);
       return;
     }
     if (const auto slot = read_slot(read_, *rate, clients)) setup.interval = *slot;
-    check_frequency(binding_, read_, *rate, setup.interval, std::min(setup.until, plan_.duration) - setup.from,
-                    clients);
+    check_frequency(binding_, read_, *rate, setup.interval, span, clients);
   }
 
   void job(const JsonValue& workload, sim::StreamSetup& setup) {

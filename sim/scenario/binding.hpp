@@ -133,8 +133,8 @@ void check_frequency(const Binding& binding, const Reader& read, const JsonValue
 [[nodiscard]] bool is_result_test(std::string_view text);
 
 /// What an operation of a script or a step says of itself; keys are the caller's to check.
-[[nodiscard]] sim::ScriptedOperation read_operation(const Binding& binding, const JsonValue& element,
-                                                    const std::string& id, Duration timeout);
+[[nodiscard]] sim::ScriptedOperation read_operation(Binding& binding, const JsonValue& element, const std::string& id,
+                                                    Duration timeout);
 /// An action of `faults`, or of a step: then it has no *when* of its own. Nothing if its verb is not clear.
 enum class ActionPlace : std::uint8_t { fault, step };
 [[nodiscard]] std::optional<sim::Action> read_action(Binding& binding, const JsonValue& element, const std::string& id,

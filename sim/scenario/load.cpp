@@ -219,7 +219,7 @@ sim::Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
       bind_document(scenario.document, scenario.file, std::span(&system, 1), own_luck(scenario.document, seed), errors);
   errors.without_repetition().throw_if_any();
   sim::Plan& plan = bound.plan.value();
-  plan.settings_without_effect = scenario.plan.settings_without_effect;
+  plan.settings_without_effect.insert_range(scenario.plan.settings_without_effect);
   return std::move(plan);
 }
 

@@ -17,19 +17,15 @@ constexpr std::size_t kMostListedNodes = 20;
 
 class OperationReader {
  public:
-  explicit OperationReader(const Binding& binding) : binding_(binding), read_(binding.read) {}
+  explicit OperationReader(Binding& binding) : binding_(binding), read_(binding.read) {}
 
   sim::ScriptedOperation run(const JsonValue& element, const std::string& id, Duration timeout) const {
     sim::ScriptedOperation result;
     result.id = id;
     result.timeout = timeout;
     const JsonValue* const expect = given(element, "expect");
-    // A scenario may ask for an unknown node on purpose: it expects the failure, or mixes bad requests into some of its
-    // seeds, where a failure is still a doubt. A saved failure repeats what its scenario asked for.
-    const bool checks_nodes = (expect == nullptr || expect->text.find("fail") == std::string::npos) &&
-                              given(element, "chance") == nullptr && given(binding_.root, "origin") == nullptr;
     if (const JsonValue* op = given(element, "op"))
-      command(*op, checks_nodes, result);
+      command(element, *op, result);
     else
       read_.fail(element, "\"op\" is missing");
     if (const JsonValue* value = given(element, "to")) result.to = read_nodes(binding_, *value);
@@ -50,18 +46,28 @@ class OperationReader {
       read_.fail_expected(value, "results that begin with ok, fail, unknown or open, separated by |");
   }
 
-  void check_nodes(const JsonValue& op, std::span<const std::string_view> arguments) const {
+  /// A scenario may name an unknown node if it expects the failure, and a saved failure repeats what its scenario asked
+  /// for. An operation with a "chance" is only one of a swarm's faults, so it leaves every run undecided instead.
+  void check_nodes(const JsonValue& element, const JsonValue& op, std::span<const std::string_view> arguments) const {
+    const JsonValue* const expect = given(element, "expect");
+    if ((expect != nullptr && expect->text.contains("fail")) || given(binding_.root, "origin") != nullptr) return;
     std::vector<std::string> names;
     for (const sim::NodeSetup& node : binding_.plan.nodes)
       if (node.server || !node.group.empty()) names.push_back(node.name);
     const std::string choices = names.size() <= kMostListedNodes ? fmt::format("{}", fmt::join(names, ", ")) : "";
-    for (const std::string_view name : arguments)
-      if (!sim::contains(names, name))
-        read_.errors().add(
-            op.error(fmt::format("unknown node \"{}\"", name), choices, sim::nearest(name, names).value_or("")));
+    for (const std::string_view name : arguments) {
+      if (sim::contains(names, name)) continue;
+      const ScenarioError error =
+          op.error(fmt::format("unknown node \"{}\"", name), choices, sim::nearest(name, names).value_or(""));
+      if (given(element, "chance") == nullptr)
+        read_.errors().add(error);
+      else
+        binding_.plan.settings_without_effect.emplace(error.path,
+                                                      fmt::format("{} names an {}", error.path, error.message));
+    }
   }
 
-  void command(const JsonValue& op, bool checks_nodes, sim::ScriptedOperation& into) const {
+  void command(const JsonValue& element, const JsonValue& op, sim::ScriptedOperation& into) const {
     std::vector<std::string_view> words;
     if (op.is(Kind::string)) {
       words = sim::words_in(op.text);
@@ -87,20 +93,20 @@ class OperationReader {
     try {
       const auto& spec = binding_.system.operations[static_cast<std::size_t>(found - names.begin())];
       into.command = spec.parse(std::span(words).subspan(1));
-      if (checks_nodes)
-        check_nodes(op, std::span(words).subspan(1, std::min<std::size_t>(spec.node_arguments, words.size() - 1)));
+      check_nodes(element, op,
+                  std::span(words).subspan(1, std::min<std::size_t>(spec.node_arguments, words.size() - 1)));
     } catch (const OperationError& error) {
       read_.fail(op, error.what());
     }
   }
 
-  const Binding& binding_;
+  Binding& binding_;
   const Reader& read_;
 };
 
 }  // namespace
 
-sim::ScriptedOperation read_operation(const Binding& binding, const JsonValue& element, const std::string& id,
+sim::ScriptedOperation read_operation(Binding& binding, const JsonValue& element, const std::string& id,
                                       Duration timeout) {
   return OperationReader(binding).run(element, id, timeout);
 }

@@ -311,7 +311,7 @@ bool Evaluator::is(const Atom& atom, const Director::Happening& happening) const
     const RunState::OperationState& state = found->second;
     switch (operation->state) {
       case OperationAtom::State::invoked:
-        return state.invoked;
+        return state.invocations > 0;
       case OperationAtom::State::done:
         return state.done;
       case OperationAtom::State::ok:

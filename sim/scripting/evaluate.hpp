@@ -29,7 +29,7 @@ struct RunState {
     std::map<std::string, std::int64_t> counted_before{};  ///< when it started: what is asked for `.after` it
   };
   struct OperationState {
-    bool invoked = false;
+    std::uint32_t invocations = 0;
     bool done = false;
     Outcome outcome = Outcome::unknown;
     std::string result;

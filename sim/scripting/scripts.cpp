@@ -117,7 +117,7 @@ void Scripts::ask(World& world, RunState& run, std::uint32_t index) {
     to = Evaluator(world, *plan_, run).one_of(*operation.to, choose);
   }
   state.running = true;  // first: the client may finish at once
-  run.operations[operation.id].invoked = true;
+  ++run.operations[operation.id].invocations;
   run.news.emplace_back(operation.id);
   if (world.observer() != nullptr) world.observer()->on_script(world, operation.id);
   world.invoke(script.client, operation.command, operation.timeout, to);

@@ -186,11 +186,19 @@ class Effects(Commands):
             self.write({**RAFT, "faults": [{"at": "2s", "op": command}]})
             self.assertRegex(self.call("run", "s.json", status=2).stderr, 'unknown node "m4".*did you mean "n4"')
 
-    def test_a_command_with_a_chance_may_name_an_unknown_node_but_has_to_succeed(self):
-        """The swarm of the sharded store had such a command in 6dbf2c02."""
-        doubts = self.doubts(4, "run", system={"kind": "sharded-kv"},
-                             faults=[{"id": "nobody", "chance": 1, "at": "2s", "op": "join n99"}])
-        self.assertIn("`join n99`", doubts["script:nobody"]["reason"])
+    def test_a_command_with_a_chance_that_names_an_unknown_node_leaves_every_run_undecided(self):
+        """The swarm of the sharded store had such a command in 6dbf2c02, so it still loads."""
+        for seed in range(1, 7):
+            doubts = self.doubts(4, "run", seed=seed, system={"kind": "sharded-kv"},
+                                 faults=[{"id": "nobody", "chance": 0.3, "at": "2s", "op": "join n99"}])
+            self.assertIn('unknown node "n99"', doubts["setting:/faults/0/op"]["reason"])
+
+    def test_a_script_has_to_run_every_round(self):
+        script = {"clients": "a", "ops": [{"op": "put x 1"}, {"op": "get x"}]}
+        doubts = self.doubts(4, "run", duration="2s", workload=[{**script, "repeat": 1000}])
+        self.assertEqual([each["reason"] for each in doubts.values()],
+                         ["the run ended before the scripted operation `get x` had begun 1000 times"])
+        self.assertEqual(self.doubts(0, "run", duration="2s", workload=[{**script, "repeat": 10}]), {})
 
     def test_the_rest_of_a_long_script_has_one_cause_and_is_printed_once(self):
         script = [{"clients": "a", "ops": [{"op": "put x 1"}] * 1000}]

@@ -263,6 +263,11 @@ class Runaways(Commands):
         self.validate(0, workload=[self.LOAD | rate | {"until": "1ms"}])
         self.validate(0, workload=[self.LOAD], faults=[{"load": "w", "for": "1ms"} | rate])
 
+    def test_clients_that_neither_think_nor_wait_are_refused(self):
+        load = {"kind": "kv", "clients": 1, "think": "0s"}
+        self.assert_refused("/workload/0/think", self.LIMIT, workload=[load | {"timeout": "1ns"}])
+        self.validate(0, workload=[load | {"timeout": "1s"}])
+
     def test_only_the_first_minute_counts(self):
         self.validate(0, {"heartbeat": "1ms"}, duration="1000h")
         self.assert_refused("/system/heartbeat", "60000000000 times in 60s", {"heartbeat": "1ns"}, duration="1000h")
