@@ -6,6 +6,7 @@ process_sources = files(
   'lasting_drop.cpp',
   'math.cpp',
   'message.cpp',
+  'message_budget.cpp',
   'needs.cpp',
   'options.cpp',
   'process.cpp',
