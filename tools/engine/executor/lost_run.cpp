@@ -35,6 +35,11 @@ std::string crash_context_text(const sim::Plan& plan, const sim::CrashContext& a
   return text;
 }
 
+std::string last_delivery_text(const Death& death) {
+  if (!death.timed_out() || death.at.message == nullptr) return {};
+  return fmt::format(" at event {}, a delivery of {}", death.at.event, death.at.message->name);
+}
+
 sim::RunResult lost_run(const sim::Plan& plan, std::uint64_t seed, const Death& death) {
   sim::RunResult result;
   result.seed = seed;
@@ -43,7 +48,7 @@ sim::RunResult lost_run(const sim::Plan& plan, std::uint64_t seed, const Death& 
   result.simulated = death.at.now;
   const std::string place = crash_context_text(plan, death.at);
   const std::string how = death.how.starts_with("status ") ? "exit with " + death.how : death.how;
-  result.failure = place.empty() ? how : fmt::format("{} in {}", how, place);
+  result.failure = place.empty() ? how + last_delivery_text(death) : fmt::format("{} in {}", how, place);
   const std::string outcome = fmt::format("{}: {}", name_of(result.outcome), result.failure);
   if (const std::string line = campaign::telling_line(death.output); !line.empty()) result.failure += "\n" + line;
   result.expectations.push_back({"outcome", expected_outcome(plan.expect), outcome, false});

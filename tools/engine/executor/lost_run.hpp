@@ -14,6 +14,10 @@ namespace orrery::tools {
 /// `event 17 at 50ms: n2, Poke from n1, judging lock.one_holder`; empty if no code under test was running.
 [[nodiscard]] std::string crash_context_text(const sim::Plan& plan, const sim::CrashContext& at);
 
+/// For a process that ran out of time, ` at event 9000000, a delivery of Ping`; else empty. A flood takes up nearly all
+/// events, so this is most likely one of its messages.
+[[nodiscard]] std::string last_delivery_text(const Death& death);
+
 /// A result that reports only the crash or hang, since all other data died with the process.
 [[nodiscard]] sim::RunResult lost_run(const sim::Plan& plan, std::uint64_t seed, const Death& death);
 

@@ -72,7 +72,7 @@ SeedRecord record_of_death(std::uint64_t position, const sim::Attempt& attempt, 
   Failure& failure = record.failure.emplace();
   failure.claim = hang ? "hang" : "crash";
   failure.signature = tools::signature_of(death);
-  failure.evidence = death.how;
+  failure.evidence = death.how + tools::last_delivery_text(death);
   if (!death.output.empty()) failure.evidence += "\n" + death.output;
   return record;
 }
