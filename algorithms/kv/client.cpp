@@ -47,7 +47,15 @@ void Client::ask(Context& context) {
   if (pending.only == no_node && config_->rare_paths.taken(context, Rare::wrong_server))
     state.believed_leader = server_after(state.believed_leader);
   context.send_now(pending.only != no_node ? pending.only : state.believed_leader, pending.request);
-  wait(context, config_->rare_paths.taken(context, Rare::impatient) ? config_->retry / 20 : config_->retry);
+  wait(context, config_->rare_paths.taken(context, Rare::impatient) ? config_->retry / impatience : retry_timeout());
+}
+
+/// The first attempts look for the leader. Once they could have reached every server, the leader may be overloaded, and
+/// retries at the same rate would keep it so. An operation with a backoff of its own keeps to that.
+Duration Client::retry_timeout() const {
+  if (state.pending->backoff > Duration::zero()) return config_->retry;
+  const std::uint64_t rounds = (state.pending->attempts - 1) / config_->servers.size();
+  return config_->retry * (std::int64_t{1} << std::min<std::uint64_t>(rounds, config_->doublings_max));
 }
 
 void Client::wait(Context& context, Duration patience) {

@@ -21,6 +21,8 @@ struct ClientConfig {
   Duration retry = std::chrono::milliseconds(100);  ///< asks again after this without an answer
   RarePaths<Rare> rare_paths{};
   bool opens_sessions = false;  ///< the servers end sessions, and know only those that were opened
+  /// Exponential backoff: `retry` doubles after as many attempts as there are servers, at most this many times.
+  std::uint32_t doublings_max = 2;
 };
 
 struct ClientFace {
@@ -83,6 +85,7 @@ class Client final : public ProcessOf<Client, ClientWire> {
  private:
   [[nodiscard]] Message next_request() const;
   void ask(Context& context);
+  [[nodiscard]] Duration retry_timeout() const;
   void wait(Context& context, Duration patience);
   void finish(Context& context, Outcome outcome, Message result = {});
   [[nodiscard]] NodeId server_after(NodeId server) const;

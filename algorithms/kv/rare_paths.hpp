@@ -12,6 +12,9 @@ namespace orrery::kv {
 /// In the order of rare_paths_of().
 enum class Rare : std::uint8_t { impatient, wrong_server };
 
+/// By what factor `impatient` shortens the retry timeout.
+inline constexpr std::int64_t impatience = 20;
+
 inline constexpr std::array rare_path_list{
     RarePath{Site("kv.impatient"), 8, "a client retries after a twentieth of its usual retry timeout"},
     RarePath{

@@ -21,17 +21,18 @@ struct Waiting {
   };
   Cow<std::vector<Request>> requests;  ///< by session
 
-  /// A delayed duplicate changes nothing if its session has sent a later request.
-  void add(const Asker& asker) {
+  /// Returns false, and changes nothing, if its session already waits for this request or a later one.
+  bool add(const Asker& asker) {
     const auto at = place(asker.session);
     const bool known = at != requests->end() && at->session == asker.session;
-    if (known && at->serial >= asker.serial) return;
+    if (known && at->serial >= asker.serial) return false;
     const auto offset = at - requests->begin();
     auto& list = requests.write();
     if (known)
       list[static_cast<std::size_t>(offset)].serial = asker.serial;
     else
       list.insert(list.begin() + offset, Request{asker.session, asker.serial});
+    return true;
   }
   [[nodiscard]] bool has(const Asker& asker) const {
     const auto at = place(asker.session);

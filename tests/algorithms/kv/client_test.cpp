@@ -117,6 +117,18 @@ TEST_CASE("without an answer it asks the next server, and at last gives up: unkn
   CHECK_FALSE(talk.face().pending);
 }
 
+TEST_CASE("after it has tried every server it backs off, up to four times its retry timeout") {
+  Talk talk;
+  talk.ask(no_node, milliseconds(10'000));
+  for (const int expected : {100, 100, 100, 200, 200, 200, 400, 400, 400, 400}) {
+    CHECK(talk.timer() == milliseconds(expected));
+    talk.wait(talk.timer());
+  }
+  talk.reply(1, Status::ok);
+  talk.ask();
+  CHECK(talk.timer() == milliseconds(100));
+}
+
 TEST_CASE("an operation's own timeout goes before the client's") {
   Talk talk;
   talk.ask(no_node, milliseconds(30));

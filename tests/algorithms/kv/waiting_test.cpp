@@ -23,9 +23,10 @@ TEST_CASE("each request is answered once, and only where it was asked") {
 
 TEST_CASE("a session's new request cancels its previous one, and a copy of the old one is stale") {
   Waiting waiting;
-  waiting.add(asker(4, 1, 1));
-  waiting.add(asker(4, 1, 2));
-  waiting.add(asker(4, 1, 1));
+  CHECK(waiting.add(asker(4, 1, 1)));
+  CHECK(waiting.add(asker(4, 1, 2)));
+  CHECK_FALSE(waiting.add(asker(4, 1, 2)));
+  CHECK_FALSE(waiting.add(asker(4, 1, 1)));
   CHECK_FALSE(waiting.remove(asker(4, 1, 1)));
   CHECK(waiting.remove(asker(4, 1, 2)));
   waiting.add(asker(4, 1, 3));
