@@ -76,7 +76,8 @@ Parts bind(const SystemSetup& given) {
   BundleSpec bundle{system.name, {}};
   const std::string_view hosted = hosted_version(canonical_name);
   const bool shows_all = hosted.empty() || hosted.starts_with("0.15.");
-  for (const ClaimInfo& claim : raft::claim_infos())
+  // The later invariants assume that a server writes and replies in the event that gives the reason.
+  for (const ClaimInfo& claim : raft::claim_infos().first(raft::first_cause_claim))
     if (!is_among(left_out, claim.name) && (shows_all || !is_among(not_shown, claim.name)))
       bundle.claims.emplace_back(claim.name);
   system.bundles = {std::move(bundle)};

@@ -97,8 +97,20 @@ enum class Claim : std::uint8_t {
   lease_missed,
   session_expired,
   commands_end,
+  vote_up_to_date,  // see first_cause_claim
+  keeps_matching_entries,
+  match_index_acknowledged,
+  resends_for_a_reason,
+  appends_for_a_reason,
+  retry_is_answered,
+  reads_follow_a_quorum,
+  restart_keeps_state,
+  state_machines_agree,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::commands_end) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::state_machines_agree) + 1;
+/// The invariants from here on are violated by the step that has the bug, long before a client could notice. They find
+/// without the reference model what does harm only if other events coincide.
+inline constexpr std::size_t first_cause_claim = static_cast<std::size_t>(Claim::vote_up_to_date);
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 

@@ -93,6 +93,13 @@ enum class Mutant : std::uint8_t {
   client_ignores_serial,
   client_renumbers_retry,
   catch_up_never_ends,
+  retry_storm,
+  resend_storm,
+  heartbeat_storm,
+  match_index_survives_wipe,
+  longer_log_wins,
+  stale_snapshot_image,
+  retry_extends_transfer,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

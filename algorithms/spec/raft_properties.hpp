@@ -40,6 +40,14 @@ inline constexpr ClaimInfo vote_once =
             "A server votes for at most one candidate per term, even across crashes (Raft paper §5.2)."});
 inline constexpr ClaimInfo leader_never_votes{"raft.leader_never_votes", ClaimKind::step,
                                               "Only a follower grants a vote (from the SandTable model checker)."};
+inline constexpr ClaimInfo vote_up_to_date =
+    titled("A vote goes only to an up-to-date candidate",
+           {"raft.vote_up_to_date", ClaimKind::step,
+            "A server votes only for a candidate whose log is at least as up-to-date as its own (Raft paper §5.4.1)."});
+inline constexpr ClaimInfo state_machines_agree =
+    titled("State machines agree",
+           {"raft.state_machines_agree", ClaimKind::always,
+            "Servers that have applied the same number of entries have the same state, also after a snapshot."});
 inline constexpr ClaimInfo persisted_before_promise = titled(
     "State is persisted before replying", {"raft.persisted_before_promise", ClaimKind::step,
                                            "A server sends a vote or an acknowledgment only after that vote or those "

@@ -27,10 +27,6 @@ namespace {
   return liveness;
 }
 
-constexpr ClaimInfo vote_up_to_date_info =
-    titled("A vote goes only to an up-to-date candidate",
-           {"raft.vote_up_to_date", ClaimKind::step,
-            "A server votes only for a candidate whose log is at least as up-to-date as its own (Raft paper §5.4.1)."});
 constexpr ClaimInfo cuts_only_conflicts_info =
     titled("Only conflicting entries are truncated", {"raft.cuts_only_conflicts", ClaimKind::step,
                                                       "A log is truncated exactly at the first entry that conflicts "
@@ -39,10 +35,6 @@ constexpr ClaimInfo match_index_replicated_info = titled(
     "A follower has the entry at its match index",
     {"raft.match_index_replicated", ClaimKind::step,
      "A leader counts an entry as replicated on a follower only if that follower has had it (Raft paper §5.3)."});
-constexpr ClaimInfo state_machines_agree_info =
-    titled("State machines agree",
-           {"raft.state_machines_agree", ClaimKind::always,
-            "Servers that have applied the same number of entries have the same state, also after a snapshot."});
 constexpr ClaimInfo catches_up_info =
     titled("Every connected follower catches up",
            {"raft.catches_up", ClaimKind::eventually,
@@ -58,7 +50,7 @@ constexpr ClaimInfo catches_up_info =
                   on_records(shared::monotonic_term, "term"),
                   on_records(shared::vote_once, "term vote"),
                   on_cause(shared::only_voters_stand, "term commit entries voters"),
-                  on_cause(vote_up_to_date_info, "term vote entries"),
+                  on_cause(shared::vote_up_to_date, "term vote entries"),
                   on_records(shared::leader_never_votes, "vote"),
                   on_cause(shared::elected_by_quorum, "term vote"),
                   on_records(shared::election_safety, "term"),
@@ -80,7 +72,7 @@ constexpr ClaimInfo catches_up_info =
                   on_records(shared::state_machine_safety, "commit entries"),
                   on_cause(shared::applied_within_committed, "commit entries"),
                   on_cause(shared::monotonic_applied_index, "applied base"),
-                  on_records(state_machines_agree_info, "applied digest"),
+                  on_records(shared::state_machines_agree, "applied digest"),
                   on_records(shared::snapshot_is_committed, "commit entries base base_term"),
                   on_records(shared::config_safety, "term voters"),
                   on_cause(for_any_timers(shared::leader_elected), "term"),

@@ -39,6 +39,10 @@ void ApplyChecker::on_applied(const ServerEvent& event) {
   event.check(Claim::serial_applied_once, event.server.state.machine.executed == distinct,
               "the number of distinct requests in the log up to index {} is {}, but the server executed {}", applied,
               distinct, event.server.state.machine.executed);
+  const std::uint64_t sessions = applied == LogIndex{} ? 0 : applied_[applied.value - 1].sessions;
+  const std::uint64_t kept = event.server.state.machine.sessions.table->size();
+  event.check(Claim::state_machines_agree, kept == sessions,
+              "the log up to index {} leaves {} client sessions, but the server has {}", applied, sessions, kept);
 }
 
 void ApplyChecker::on_finish(const Step& step, Verdicts& verdicts, const kv::Client& client, bool failed) {
@@ -71,10 +75,12 @@ AppliedSerial ApplyChecker::highest_of(kv::SessionId session) const {
 void ApplyChecker::extend_applied(const ServerEvent& event, LogIndex upto) {
   const Log& log = event.log();
   std::uint64_t distinct = applied_.empty() ? 0 : applied_.back().distinct;
+  std::uint64_t sessions = applied_.empty() ? 0 : applied_.back().sessions;
+  const std::uint64_t sessions_max = event.config.options.sessions_max;
   for (LogIndex index{applied_.size() + 1}; index <= upto; ++index) {
     const auto* request = log.at(index).entry.command.as<kv::Request>();
-    const bool counts =
-        request != nullptr && request->command.as<kv::OpenSession>() == nullptr && !expired(event, index);
+    const bool opens = request != nullptr && request->command.as<kv::OpenSession>() != nullptr;
+    const bool counts = request != nullptr && !opens && !expired(event, index);
     const bool takes_effect = counts && request->serial > highest_serial(request->session);
     if (takes_effect) {
       ++distinct;
@@ -87,7 +93,8 @@ void ApplyChecker::extend_applied(const ServerEvent& event, LogIndex upto) {
                   "operation {} from {} was reported as failed, but is applied at index {}", request->serial,
                   request->session.client, index);
     }
-    applied_.push_back({log.hash_at(index), distinct, event.now()});
+    sessions = sessions_max == 0 ? highest_->size() : std::min(sessions + (opens ? 1 : 0), sessions_max);
+    applied_.push_back({log.hash_at(index), distinct, sessions, event.now()});
     if (event.config.options.reads != Reads::log)
       requests_.push_back(takes_effect ? log.at(index).entry.command : Message());
   }

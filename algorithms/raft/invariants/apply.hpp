@@ -34,6 +34,7 @@ class ApplyChecker {
   struct AppliedEntry {
     std::uint64_t hash = 0;
     std::uint64_t distinct = 0;  ///< requests up to here, without duplicates
+    std::uint64_t sessions = 0;  ///< that the state machine has after it
     Cause applied{};
   };
   struct SerialOf {

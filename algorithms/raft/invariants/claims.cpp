@@ -8,6 +8,14 @@
 #include "algorithms/spec/raft_properties.hpp"
 
 namespace orrery::raft {
+namespace {
+
+constexpr ClaimInfo as_early(ClaimInfo info) {
+  info.early = true;
+  return info;
+}
+
+}  // namespace
 
 std::span<const ClaimInfo> claim_infos() {
   using enum ClaimKind;
@@ -288,6 +296,30 @@ std::span<const ClaimInfo> claim_infos() {
               {},
               "workload=membership",
               true}),
+      as_early(shared::vote_up_to_date),
+      rule_claim("raft.keeps_matching_entries", "Followers keep entries that match the leader's",
+                 "A follower whose log is a prefix of its leader's deletes no entry, not even for a delayed request or "
+                 "a snapshot (Raft paper §5.3, §7)."),
+      rule_claim("raft.match_index_acknowledged", "Leaders count only acknowledged entries",
+                 "A leader's match_index for a follower is at most what that follower has acknowledged in this term, "
+                 "and starts over when the follower has lost its disk (Raft paper §5.3; thesis §3.8)."),
+      rule_claim("raft.resends_for_a_reason", "Entries are resent only for a reason",
+                 "A leader sends each entry to a follower once. It goes back only after a rejection, a snapshot or a "
+                 "heartbeat interval, and then at most twice (Ongaro's thesis §10.2.2)."),
+      rule_claim("raft.appends_for_a_reason", "Leaders append only for a reason",
+                 "A leader does not append a retry of a request that it has appended and not yet applied. Without a "
+                 "request, it appends only its no-op and the few entries that finish a membership change."),
+      rule_claim("raft.retry_is_answered", "A retry of an applied request is answered",
+                 "A leader that has applied a client's latest request answers a retry of it (Raft paper §8)."),
+      rule_claim("raft.reads_follow_a_quorum", "Reads wait for a quorum",
+                 "A read that bypasses the log is answered only if a quorum has heard from a leader since the read "
+                 "was invoked or, with a lease, within an election timeout and before any TimeoutNow (Ongaro's thesis "
+                 "§6.4).",
+                 "reads=read_index|lease"),
+      rule_claim("raft.restart_keeps_state", "A restart keeps term, vote and log",
+                 "A server whose disk has kept all of its writes restarts with the same term, vote and log. A torn "
+                 "last record does not keep it from starting (Ongaro's thesis §3.8)."),
+      as_early(shared::state_machines_agree),
   };
   static_assert(infos.size() == claim_count);
   return infos;

@@ -84,6 +84,14 @@ void CommitChecker::check_snapshot(const ServerEvent& event, const Snapshot& sna
   });
 }
 
+void CommitChecker::check_installed(const ServerEvent& event, const InstallSnapshot& request,
+                                    const Snapshot& snapshot) {
+  event.check(Claim::snapshot_is_committed,
+              snapshot.last_index == request.last_index && snapshot.last_term == request.last_term,
+              "{} sent a snapshot up to index {} of term {}, but its contents are those up to index {} of term {}",
+              event.step.from, request.last_index, request.last_term, snapshot.last_index, snapshot.last_term);
+}
+
 void CommitChecker::recall(const GhostNotes& notes) const {
   for (const CommittedIn& each : *committed_in_) notes.add(GhostNotes::committed, each.term, each.index);
 }

@@ -17,6 +17,7 @@ class CommitChecker {
   /// Also updates the commit index in `event.node`.
   void check_commit_index(const ServerEvent& event);
   static void check_snapshot(const ServerEvent& event, const Snapshot& snapshot);
+  static void check_installed(const ServerEvent& event, const InstallSnapshot& request, const Snapshot& snapshot);
   void recall(const GhostNotes& notes) const;
   void on_boot(const ServerEvent& event) { held_.on_boot(event); }
 

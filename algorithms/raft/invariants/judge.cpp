@@ -9,12 +9,14 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "algorithms/kv/client.hpp"
 #include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/precedence.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/flatten.hpp"
+#include "algorithms/raft/invariants/appends.hpp"
 #include "algorithms/raft/invariants/apply.hpp"
 #include "algorithms/raft/invariants/commits.hpp"
 #include "algorithms/raft/invariants/elections.hpp"
@@ -24,8 +26,10 @@
 #include "algorithms/raft/invariants/membership.hpp"
 #include "algorithms/raft/invariants/operators.hpp"
 #include "algorithms/raft/invariants/reachability.hpp"
+#include "algorithms/raft/invariants/reads.hpp"
 #include "algorithms/raft/invariants/replication.hpp"
 #include "algorithms/raft/invariants/responses.hpp"
+#include "algorithms/raft/invariants/restarts.hpp"
 #include "algorithms/raft/invariants/votes.hpp"
 #include "algorithms/raft/records.hpp"
 
@@ -55,6 +59,22 @@ const Snapshot& snapshot_in(const Checkpoint& checkpoint) {
   return *checkpoint.state.as<SavedSnapshot>()->snapshot.as<Snapshot>();
 }
 
+/// A mutant is there to show the property that it is listed for, so the invariants that would end its run earlier give
+/// way, unless the scenario names them. They stand in for a rule of the reference model that is left out.
+[[gnu::cold, gnu::noinline]] void give_way_to_mutants(const Config& config, Verdicts& verdicts) {
+  static const std::vector<MutantSpec> specs = mutant_specs();
+  const std::span<const ClaimInfo> infos = claims_and_rules();
+  const std::span<Verdicts::Mark> marks = verdicts.marks();
+  for (std::size_t mutant = 0; mutant < specs.size(); ++mutant) {
+    if (!config.mutants.on(static_cast<Mutant>(mutant))) continue;
+    const auto listed =
+        static_cast<std::size_t>(std::ranges::find(infos, specs[mutant].breaks, &ClaimInfo::name) - infos.begin());
+    if (listed >= claim_count && listed < marks.size() && marks[listed].ignored) continue;
+    for (std::size_t claim = first_cause_claim; claim < claim_count; ++claim)
+      marks[claim].ignored |= claim != listed && !marks[claim].is_named;
+  }
+}
+
 /// All checkers as one value, which forks of a world share until their next event.
 class Checkers {
  public:
@@ -67,7 +87,10 @@ class Checkers {
   // Runs at almost every event, so the checkers are inlined into it, except on the paths marked `noinline`.
   ORRERY_FLATTEN void on_server_step(const Step& step, Verdicts& verdicts, const Config& config, const Server& server,
                                      const Face* after) {
-    if (ghost_.nodes.empty()) ghost_.nodes.resize(step.world.node_count());
+    if (ghost_.nodes.empty()) [[unlikely]] {
+      ghost_.nodes.resize(step.world.node_count());
+      give_way_to_mutants(config, verdicts);
+    }
     NodeGhost& node = ghost_.nodes[step.node.value];
     // A follower's sync usually changes nothing that the invariants read.
     if (step.kind == EventKind::durable && !step.face_changed && step.effects.empty() && after->role != Role::leader &&
@@ -90,6 +113,10 @@ class Checkers {
 
     if (moved || differs(&Face::voted_for)) on_role_change(event);
     if (step.kind == EventKind::deliver && step.message != nullptr) on_receive(event, *step.message);
+    if (after->role == Role::leader || (before != nullptr && before->role == Role::leader))
+      reads_.on_leader_event(event);
+    if (after->role == Role::leader && leadership_.track_transfer(event)) operators_.restart(event);
+    if (step.kind == EventKind::timer && after->role == Role::leader) replication_.on_heartbeat(event);
     const bool snapshot_deferred = on_effects(event);
     if (step.kind == EventKind::timer) on_timer(event);
     const bool log_changed =
@@ -115,7 +142,7 @@ class Checkers {
 
   void on_client_step(const Step& step, Verdicts& verdicts, const Config& config, const kv::Client& client) {
     if (opens_session(step)) responses_.on_session_opened(step.node, client.state.session);
-    if (step.kind == EventKind::arrival) responses_.on_invoke(client, config, applied_);
+    if (step.kind == EventKind::arrival) responses_.on_invoke(step.event, client, config, applied_);
     for (const Effect& effect : step.effects) {
       const auto* finish = std::get_if<Finish>(&effect);
       if (finish == nullptr) continue;
@@ -152,6 +179,9 @@ class Checkers {
     commits_.on_boot(event);
     liveness_.on_boot(event);
     reachability_.on_boot(event);
+    appends_.on_boot(event);
+    reads_.on_boot(event);
+    restarts_.on_boot(event);
     if (event.is_new_replica()) event.node = {.replica = event.server.state.replica};
     event.node.started = true;
     event.node.commit_index = {};
@@ -174,6 +204,9 @@ class Checkers {
     elections_.on_elected(event, event.own(stood));
     leadership_.on_elected(event);
     operators_.restart(event);
+    replication_.on_elected(event);
+    appends_.on_elected(event);
+    reads_.on_elected(event);
     commits_.check_new_leader(event);
     logs_.on_elected(event);
     ReachabilityChecker::on_elected(event);
@@ -187,16 +220,19 @@ class Checkers {
     }
     if (const auto* order = message.as<TimeoutNow>()) return ElectionChecker::check_timeout_now(event, *order);
     if (const auto* request = message.as<kv::Request>()) {
-      if (request->command.as<TransferLeadership>() != nullptr) operators_.restart(event);
       return leadership_.on_request(event, *request, applied_);
     }
     const Term term = term_of(message);
     if (term == Term{}) return;
     if (message.as<AppendEntries>() != nullptr || message.as<InstallSnapshot>() != nullptr) {
       if (term < event.after.term) ElectionChecker::check_reply_to_stale_leader(event, term);
-      if (term == event.after.term) votes_.on_leader_contact(event);
+      if (term == event.after.term) {
+        votes_.on_leader_contact(event);
+        reads_.on_leader_contact(event);
+      }
     } else if (term == event.after.term && event.after.role == Role::leader) {
       leadership_.on_reply(event);
+      if (replication_.on_reply(event)) appends_.on_replica_changed(event);
       if (operators_.is_open(event.step.node)) operators_.on_reply(event);
     }
     if (const auto* vote = message.as<RequestVoteReply>()) {
@@ -216,6 +252,10 @@ class Checkers {
         on_append(event, *append);
       } else if (const auto* checkpoint = std::get_if<Checkpoint>(&effect)) {
         const Snapshot& snapshot = snapshot_in(*checkpoint);
+        if (const auto* request = event.received<InstallSnapshot>()) {
+          CommitChecker::check_installed(event, *request, snapshot);
+          restarts_.on_snapshot_installed(event, snapshot.last_index);
+        }
         if (snapshot.last_index > event.ghost.committed_index())
           deferred = true;
         else
@@ -233,6 +273,7 @@ class Checkers {
     if (const Term term = term_of(send.message); term != Term{}) ElectionChecker::check_term_sent(event, term);
     if (const auto* append = send.message.as<AppendEntries>()) {
       if (send.to == event.step.from) ReplicationChecker::check_retry(event, *append);
+      if (!append->entries.empty()) replication_.check_resend(event, send.to, *append);
       if (append->entries.size() > 1) ReplicationChecker::check_size(event, *append);
     } else if (const auto* append_reply = send.message.as<AppendEntriesReply>()) {
       if (append_reply->success) ReplicationChecker::check_acknowledgment(event, append_reply->match_index, send.after);
@@ -242,17 +283,24 @@ class Checkers {
       votes_.on_vote_sent(event, vote_reply->term, send.to, send.after);
     } else if (const auto* vote = send.message.as<RequestVote>()) {
       votes_.on_vote_sent(event, vote->term, event.step.node, send.after);
+      VoteChecker::check_candidacy(event, *vote);
     } else if (const auto* installed = send.message.as<InstallSnapshotReply>()) {
-      if (installed->installed) ReplicationChecker::check_acknowledgment(event, installed->last_index, send.after);
+      if (installed->installed)
+        ReplicationChecker::check_snapshot_acknowledgment(event, installed->last_index, send.after);
     } else if (const auto* reply = send.message.as<kv::Reply>()) {
-      if (reply->status == kv::Status::ok) responses_.on_response(event, *reply, applied_);
+      if (reply->status == kv::Status::ok) responses_.on_response(event, *reply, applied_, reads_);
+      appends_.on_answer(event, send.to);
+    } else if (send.message.as<TimeoutNow>() != nullptr) {
+      reads_.on_timeout_now_sent(event);
     }
   }
 
   void on_append(const ServerEvent& event, const Append& append) {
     reachability_.on_append(event, append.lsn);
+    restarts_.on_append(event, append.lsn);
     if (const auto* ballot = append.record.as<Ballot>()) votes_.on_ballot_written(event, *ballot, append.lsn);
     const auto* record = append.record.as<EntryAppended>();
+    if (record != nullptr && event.after.role == Role::leader) appends_.on_append(event, *record);
     if (record == nullptr || record->entry.kind != EntryKind::configuration) return;
     const Log& log = event.log();
     if (record->index >= log.base_index && record->index <= log.last_index())
@@ -295,6 +343,9 @@ class Checkers {
   LeadershipChecker leadership_;
   OperatorChecker operators_;
   ReplicationChecker replication_;
+  AppendChecker appends_;
+  ReadChecker reads_;
+  RestartChecker restarts_;
   LogChecker logs_;
   CommitChecker commits_;
   ApplyChecker applied_;

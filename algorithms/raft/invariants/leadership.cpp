@@ -5,11 +5,31 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <variant>
 
 #include <fmt/format.h>
 
+#include "algorithms/kv/commands.hpp"
+#include "algorithms/raft/backlog.hpp"
+
 namespace orrery::raft {
+namespace {
+
+/// REQUIRES: no transfer is in progress.
+void check_retry_of_applied(const ServerEvent& event, const kv::Request& request, const ApplyChecker& applied,
+                            bool is_taken) {
+  const AppliedSerial latest = applied.highest_of(request.session);
+  // Other state machines have commands that are applied and then wait, such as a request for a lock.
+  if (latest.serial != request.serial || latest.index > event.before->applied_index || !kv::is_command(request.command))
+    return;
+  // If the session has expired, the retry goes through the log.
+  event.check(Claim::retry_is_answered, is_taken || is_in_backlog(event.server.state, request),
+              "the leader has applied operation {} from {} at index {}, but does not answer its retry", request.serial,
+              request.session.client, latest.index);
+}
+
+}  // namespace
 
 void LeadershipChecker::on_boot(const ServerEvent& event) {
   nodes_.on_boot(event);
@@ -55,20 +75,30 @@ void LeadershipChecker::on_heartbeat(const ServerEvent& event) {
   });
 }
 
+bool LeadershipChecker::track_transfer(const ServerEvent& event) {
+  const bool is_transferring = event.server.state.duties->transferee != no_node;
+  if (is_transferring == std::as_const(nodes_)[event.step.node].is_transferring) [[likely]]
+    return false;
+  nodes_[event.step.node].is_transferring = is_transferring;
+  return is_transferring;
+}
+
 void LeadershipChecker::on_request(const ServerEvent& event, const kv::Request& request, const ApplyChecker& applied) {
   if (!event.stayed_leader() || event.forced()) return;
   const Options& options = event.server.config().options;
   Node& node = nodes_[event.step.node];
-  if (request.command.as<TransferLeadership>() != nullptr)
+  if (request.command.as<TransferLeadership>() != nullptr && !node.is_transferring)  // a retry gains no time
     node.transfers_until = node.led + options.election_timeout.max + 2 * options.heartbeat;
   const auto& effects = event.step.effects;
   const bool taken = std::any_of(effects.begin(), effects.end(), [](const Effect& effect) {
     return std::holds_alternative<Append>(effect) || std::holds_alternative<Send>(effect);
   });
+  const bool reads = request.command.as<kv::Get>() != nullptr && options.reads != Reads::log;
+  if (!reads && !node.is_transferring) check_retry_of_applied(event, request, applied, taken);
   const auto may_wait = [&] {
     if (is_operators(request.command) || node.led <= node.transfers_until) return true;
-    const bool reads = request.command.as<kv::Get>() != nullptr && options.reads != Reads::log;
-    return reads || request.serial <= applied.highest_serial(request.session);
+    return reads || request.serial <= applied.highest_serial(request.session) ||
+           is_in_backlog(event.server.state, request);
   };
   event.check(Claim::takes_requests, taken || may_wait(),
               "the server is the leader of term {} but ignores operation {} from {}", event.after.term, request.serial,

@@ -16,6 +16,8 @@ class LeadershipChecker {
   void reset_quorum_timeout(const ServerEvent& event);
   void on_reply(const ServerEvent& event);
   void on_heartbeat(const ServerEvent& event);
+  /// Call it for each event of a leader. Returns whether a leadership transfer has begun in this one.
+  bool track_transfer(const ServerEvent& event);
   void on_request(const ServerEvent& event, const kv::Request& request, const ApplyChecker& applied);
 
  private:
@@ -23,6 +25,7 @@ class LeadershipChecker {
     Duration led{};              ///< time in office
     Duration beat_at{};          ///< true time of its last heartbeat
     Duration transfers_until{};  ///< the time in office until which a leadership transfer may last
+    bool is_transferring = false;
   };
 
   PerReplica<Node> nodes_;

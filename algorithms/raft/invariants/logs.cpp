@@ -34,6 +34,20 @@ void check_cause_of_log_change(const ServerEvent& event) {
               [&] { return fmt::format("the log of a {} changed without a message from its leader", name_of(role)); });
 }
 
+/// REQUIRES: the event has deleted entries, and `event.node` still has the log from before.
+void check_deletion(const ServerEvent& event) {
+  const auto* sender = event.step.message == nullptr ? nullptr : event.step.world.process(event.step.from).as<Server>();
+  if (sender == nullptr || sender->state.role != Role::leader || sender->state.term != event.after.term) return;
+  const Log& leaders = sender->state.log;
+  const LogIndex last = event.node.last_index;
+  const bool was_prefix =
+      last >= leaders.base_index && last <= leaders.last_index() && leaders.hash_at(last) == event.node.hash;
+  event.check_citing(
+      Claim::keeps_matching_entries, !was_prefix, [&] { return Causes{event.own(event.node.log_event)}; },
+      "the server deletes entries although its log, up to index {}, matched that of the leader {}", last,
+      event.step.from);
+}
+
 }  // namespace
 
 void LogChecker::on_elected(const ServerEvent& event) {
@@ -62,6 +76,7 @@ bool LogChecker::on_log_change(const ServerEvent& event) {
         "the leader's log ended at index {} and has since lost or changed entries", node.last_index);
   check_cause_of_log_change(event);
   check_new_entries(event);
+  if (!grew) check_deletion(event);
   node.last_index = after.last_index;
   node.last_term = after.last_term;
   node.hash = after.log.hash;

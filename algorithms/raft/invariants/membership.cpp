@@ -61,12 +61,15 @@ void check_configuration_in_use(const ServerEvent& event) {
   const Membership& own = *event.server.state.membership;
   const Log& log = event.log();
   const ConfigurationAt& newest = event.ghost.configuration_of(log, log.last_index());
-  const bool same = own.configurations.back() == newest && own.voters == voters_of(newest.configuration, event.config);
+  ServerSet members;
+  for (const Member& member : newest.configuration.members) members.add(event.config.rank_of(member.server));
+  const bool same = own.configurations.back() == newest &&
+                    own.voters == voters_of(newest.configuration, event.config) && own.members == members;
   event.check(Claim::configuration_of_log, same, [&] {
     if (own.configurations.back() == newest)
       return fmt::format(
-          "the server uses a set of {} voters that differs from the latest configuration in its log, at index {}",
-          own.voters.all().count(), newest.index.value);
+          "the server uses {} members and {} voters that differ from the latest configuration in its log, at index {}",
+          own.members.count(), own.voters.all().count(), newest.index.value);
     return fmt::format("the server uses the configuration at index {}, but the latest one in its log is at index {}",
                        own.configurations.back().index.value, newest.index.value);
   });

@@ -1,6 +1,8 @@
 # The checkers.
 raft_sources += files(
+  'appends.cpp',
   'apply.cpp',
+  'budget.cpp',
   'claims.cpp',
   'commits.cpp',
   'elections.cpp',
@@ -12,8 +14,10 @@ raft_sources += files(
   'membership.cpp',
   'operators.cpp',
   'reachability.cpp',
+  'reads.cpp',
   'replication.cpp',
   'responses.cpp',
+  'restarts.cpp',
   'server_event.cpp',
   'votes.cpp',
 )

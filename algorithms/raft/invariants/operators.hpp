@@ -10,7 +10,7 @@ namespace orrery::raft {
 class OperatorChecker {
  public:
   void on_boot(const ServerEvent& event) { leaders_.on_boot(event); }
-  /// The server is elected, logs a configuration, or is asked for a transfer, which suspends membership changes.
+  /// The server is elected, logs a configuration, or begins a transfer, which suspends membership changes.
   void restart(const ServerEvent& event) { leaders_[event.step.node] = {.is_open = true}; }
   [[nodiscard]] bool is_open(NodeId leader) const { return leaders_[leader].is_open; }
   [[gnu::noinline]] void on_reply(const ServerEvent& event);

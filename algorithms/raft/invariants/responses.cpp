@@ -38,9 +38,10 @@ void ResponseChecker::on_session_opened(NodeId client, kv::SessionId session) {
     if (each.session.client == client) each.session = session;
 }
 
-void ResponseChecker::on_invoke(const kv::Client& client, const Config& config, const ApplyChecker& applied) {
+void ResponseChecker::on_invoke(std::uint64_t event, const kv::Client& client, const Config& config,
+                                const ApplyChecker& applied) {
   const auto& state = client.state;
-  Invocation invoked{state.session, state.serial, answered_, {}, {}, {}, {}};
+  Invocation invoked{state.session, state.serial, event, answered_, {}, {}, {}, {}};
   if (config.options.reads != Reads::log && state.pending && state.pending->command.as<kv::Get>() != nullptr) {
     invoked.read = state.pending->command;
     invoked.known = answered_state(config.machine, applied);
@@ -59,7 +60,8 @@ void ResponseChecker::on_success(const kv::Client& client, const ApplyChecker& a
   if (latest.serial == client.state.serial) answered_ = std::max(answered_, latest.index);
 }
 
-void ResponseChecker::on_response(const ServerEvent& event, const kv::Reply& reply, const ApplyChecker& applied) {
+void ResponseChecker::on_response(const ServerEvent& event, const kv::Reply& reply, const ApplyChecker& applied,
+                                  const ReadChecker& reads) {
   check_lease_read(event, reply);
   const Invocation* invoked = find(reply);
   const LogIndex must_know = invoked == nullptr ? LogIndex{} : invoked->answered;
@@ -83,6 +85,7 @@ void ResponseChecker::on_response(const ServerEvent& event, const kv::Reply& rep
         "operation {} from {} was invoked after a client had been answered for log index {}, but its response "
         "reflects an older state",
         reply.serial, reply.session.client, must_know);
+    reads.check_read(event, reply, invoked->event);
     return;  // a retry of such a read may see a newer state
   }
   if (invoked->answer.empty() || invoked->answer_to != reply.session) {

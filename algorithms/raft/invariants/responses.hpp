@@ -1,6 +1,7 @@
 // Invariants of responses to clients: none is stale, and a retry gets the original response (thesis §6.3, §6.4).
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -8,6 +9,7 @@
 #include "algorithms/kv/state_machine.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/invariants/apply.hpp"
+#include "algorithms/raft/invariants/reads.hpp"
 #include "algorithms/raft/invariants/server_event.hpp"
 
 namespace orrery::raft {
@@ -15,9 +17,10 @@ namespace orrery::raft {
 class ResponseChecker {
  public:
   void on_session_opened(NodeId client, kv::SessionId session);
-  void on_invoke(const kv::Client& client, const Config& config, const ApplyChecker& applied);
+  void on_invoke(std::uint64_t event, const kv::Client& client, const Config& config, const ApplyChecker& applied);
   void on_success(const kv::Client& client, const ApplyChecker& applied);
-  void on_response(const ServerEvent& event, const kv::Reply& reply, const ApplyChecker& applied);
+  void on_response(const ServerEvent& event, const kv::Reply& reply, const ApplyChecker& applied,
+                   const ReadChecker& reads);
   void recall(const GhostNotes& notes) const;
   /// The highest index whose result a client has received.
   [[nodiscard]] LogIndex answered() const { return answered_; }
@@ -26,6 +29,7 @@ class ResponseChecker {
   struct Invocation {
     kv::SessionId session{};
     kv::Serial serial{};
+    std::uint64_t event = 0;
     LogIndex answered{};                       ///< answered() when it was invoked
     kv::SessionId answer_to{};                 ///< the session of `answer`
     Message answer{};                          ///< the first response

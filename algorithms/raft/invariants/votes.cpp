@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -70,6 +71,23 @@ void VoteChecker::check_grant(const ServerEvent& event) {
               [&] { return fmt::format("the server grants a vote while it is {}", name_of(event.after.role)); });
   event.check(Claim::grant_restarts_timer, event.sets_election_timer(),
               "the server granted a vote without resetting its election timer");
+  const auto* request = event.received<RequestVote>();
+  if (request == nullptr) return;
+  const Face& own = event.after;
+  event.check(Claim::vote_up_to_date,
+              std::pair(request->last_log_term, request->last_log_index) >= std::pair(own.last_term, own.last_index),
+              "the server votes for {}, whose log ends at index {} in term {}, although its own ends at index {} in "
+              "term {}",
+              request->candidate, request->last_log_index, request->last_log_term, own.last_index, own.last_term);
+}
+
+void VoteChecker::check_candidacy(const ServerEvent& event, const RequestVote& request) {
+  const Face& own = event.after;
+  event.check(Claim::vote_up_to_date,
+              std::pair(request.last_log_term, request.last_log_index) <= std::pair(own.last_term, own.last_index),
+              "the server asks for votes with a log that ends at index {} in term {}, but its own ends at index {} in "
+              "term {}",
+              request.last_log_index, request.last_log_term, own.last_index, own.last_term);
 }
 
 void VoteChecker::check_denial(const ServerEvent& event, const RequestVoteReply& reply) const {
@@ -120,7 +138,9 @@ void VoteChecker::check_ignored(const ServerEvent& event, const RequestVote& req
   if (event.booted()) return;
   const Duration heard_at = nodes_[event.step.node].heard_at;
   // Its own clock may differ a little from the true time that is known here.
-  const bool led = event.before->role == Role::follower && event.before->leader != no_node && heard_at > Duration(0) &&
+  const bool has_leader = event.before->leader != no_node ||  // a lease outlasts the follower's restart
+                          (event.server.config().options.reads == Reads::lease && event.before->term > Term{});
+  const bool led = event.before->role == Role::follower && has_leader && heard_at > Duration(0) &&
                    event.step.now - heard_at < event.server.config().options.election_timeout.min / 2;
   const bool hears = led || event.before->role == Role::leader;
   if (hears && request.term > event.before->term)

@@ -18,6 +18,8 @@ class VoteChecker {
   void on_vote_sent(const ServerEvent& event, Term term, NodeId candidate, Lsn after);
   void on_vote_received(const ServerEvent& event, const RequestVoteReply& reply);
   static void check_grant(const ServerEvent& event);
+  /// A candidate that overstates its log gets votes that it must not have.
+  static void check_candidacy(const ServerEvent& event, const RequestVote& request);
   void check_denial(const ServerEvent& event, const RequestVoteReply& reply) const;
   void check_pre_vote(const ServerEvent& event, const PreVote& request) const;
   /// Whether a server with a live leader is meant to ignore the request, instead of adopting its term.

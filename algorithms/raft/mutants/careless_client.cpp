@@ -48,6 +48,11 @@ class CarelessClient final : public Process {
 
 std::unique_ptr<Process> make_client(std::shared_ptr<const kv::ClientConfig> config,
                                      const Mutants<Mutant, mutants_max>& mutants) {
+  if (mutants.on(Mutant::retry_storm)) {
+    auto without_backoff = std::make_shared<kv::ClientConfig>(*config);
+    without_backoff->doublings_max = 0;
+    config = std::move(without_backoff);
+  }
   for (const Mutant mistake : {Mutant::client_ignores_serial, Mutant::client_renumbers_retry})
     if (mutants.on(mistake)) return std::make_unique<CarelessClient>(std::move(config), mistake);
   return std::make_unique<kv::Client>(std::move(config));

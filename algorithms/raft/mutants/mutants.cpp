@@ -344,6 +344,36 @@ PublishedEffort sandtable(const std::string& bug, std::string effort) {
           "Server::catch_up_learner",
           {"raft.catch_up_never_ends", "every reply restarts the catch-up of a joining server, so it is never promoted",
            "raft.commands_end", "invented for Orrery, not taken from a bug report"}),
+      replacing("ClientRules::is_pending, kv::Client::retry_timeout",
+                {"raft.retry_storm",
+                 "a leader logs every retry again and clients do not back off, so an overload outlasts its cause (a "
+                 "metastable failure)",
+                 "raft.appends_for_a_reason", "a bug that Orrery's own Raft implementation once had"}),
+      replacing("Server::update_progress",
+                {"raft.resend_storm",
+                 "each acknowledgment moves next_index back to just after match_index, so all entries in flight are "
+                 "sent again",
+                 "raft.resends_for_a_reason", "invented for Orrery, not taken from a bug report"}),
+      replacing("Server::on(AppendEntriesReply)",
+                {"raft.heartbeat_storm", "a leader answers each acknowledgment with a round of heartbeats",
+                 "raft.message_budget", "invented for Orrery, not taken from a bug report"}),
+      replacing("ReplicationRules::match_index_of_new_replica",
+                {"raft.match_index_survives_wipe",
+                 "a leader keeps the match_index of a follower that has lost its disk, so the follower cannot catch up",
+                 "raft.match_index_acknowledged", "invented for Orrery, not taken from a bug report"}),
+      replacing(
+          "ElectionRules::is_candidate_up_to_date",
+          {"raft.longer_log_wins", "a voter accepts a candidate with a longer log, even if its last term is older",
+           "raft.vote_up_to_date", "invented for Orrery, not taken from a bug report"}),
+      replacing("Server::save_snapshot",
+                {"raft.stale_snapshot_image",
+                 "a leader that has taken a new snapshot still sends the cached bytes of the previous one",
+                 "raft.snapshot_is_committed", "invented for Orrery, not taken from a bug report"}),
+      replacing("Server::begin_transfer",
+                {"raft.retry_extends_transfer",
+                 "each retry of a leadership transfer restarts its timeout, so the leader accepts no requests for as "
+                 "long as the operator retries",
+                 "raft.takes_requests", "invented for Orrery, not taken from a bug report"}),
   };
 }
 

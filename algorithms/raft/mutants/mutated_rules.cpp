@@ -48,6 +48,7 @@ struct MutatedElection final : Mutated<ElectionRules> {
     return Correct::is_vote_available(state, self, candidate);
   }
   bool is_candidate_up_to_date(const Log& log, const RequestVote& request) const override {
+    if (on(Mutant::longer_log_wins) && request.last_log_index > log.last_index()) return true;
     return on(Mutant::no_uptodate_check) || Correct::is_candidate_up_to_date(log, request);
   }
   bool counts_vote(const State& state, const RequestVoteReply& reply) const override {
@@ -160,6 +161,9 @@ struct MutatedReplication final : Mutated<ReplicationRules> {
   LogIndex next_match_index(LogIndex match, LogIndex acknowledged) const override {
     return on(Mutant::match_index_regress) ? acknowledged : Correct::next_match_index(match, acknowledged);
   }
+  LogIndex match_index_of_new_replica(LogIndex match) const override {
+    return on(Mutant::match_index_survives_wipe) ? match : Correct::match_index_of_new_replica(match);
+  }
   bool is_stale_rejection(const Progress& progress, LogIndex match, LogIndex rejected) const override {
     return !on(Mutant::next_index_unclamped) && Correct::is_stale_rejection(progress, match, rejected);
   }
@@ -246,6 +250,9 @@ struct MutatedClients final : Mutated<ClientRules> {
 
   bool was_applied(const kv::Session& session, const kv::Request& request) const override {
     return !on(Mutant::duplicate_apply) && Correct::was_applied(session, request);
+  }
+  bool is_pending(const State& state, const kv::Request& request) const override {
+    return !on(Mutant::retry_storm) && !on(Mutant::duplicate_apply) && Correct::is_pending(state, request);
   }
   kv::Machine::Mode apply_mode() const override {
     return on(Mutant::duplicate_apply) ? kv::Machine::Mode::repeatedly : Correct::apply_mode();

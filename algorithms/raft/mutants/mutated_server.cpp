@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/facts.hpp"
 #include "algorithms/raft/protocol/actions.hpp"
 
@@ -17,6 +18,7 @@ constexpr std::array filtering_mutants{Mutant::ack_before_durable,
                                        Mutant::catch_up_never_ends,
                                        Mutant::checkquorum_livelock,
                                        Mutant::empty_retry,
+                                       Mutant::heartbeat_storm,
                                        Mutant::leader_keeps_election_timer,
                                        Mutant::leader_removes_itself_early,
                                        Mutant::leader_replaces_retried,
@@ -28,7 +30,10 @@ constexpr std::array filtering_mutants{Mutant::ack_before_durable,
                                        Mutant::proposed_term_regress,
                                        Mutant::refusal_restarts_timer,
                                        Mutant::reply_term_inverted,
-                                       Mutant::snapshot_boundary_ae};
+                                       Mutant::resend_storm,
+                                       Mutant::retry_extends_transfer,
+                                       Mutant::snapshot_boundary_ae,
+                                       Mutant::stale_snapshot_image};
 
 /// Filters the effects of one event, and passes its random choices through.
 class EffectFilter final : public Picker {
@@ -40,7 +45,9 @@ class EffectFilter final : public Picker {
     Effects effects;
     Lsn appended = context_.appended();
     Context inner(context_.self(), {context_.now(), context_.wall()}, *this, effects, appended);
+    const Message image = state_.snapshots->image;
     handler(inner);
+    if (on(Mutant::stale_snapshot_image) && !image.empty()) state_.snapshots.write().image = image;
     for (const Effect& effect : effects) {
       std::visit([this](const auto& each) { this->pass(each); }, effect);
       if (is_leaving_ && std::holds_alternative<Sync>(effect)) {
@@ -133,6 +140,12 @@ void delete_uncommitted_copy(const Actions& server, const kv::Request& request) 
   }
 }
 
+void forget_entries_in_flight(State& state, std::uint32_t rank, const AppendEntriesReply& acknowledgment) {
+  Progress& progress = state.progress[rank];
+  if (progress.mode == Progress::Mode::replicate)
+    progress.next_index = std::max(state.match_index[rank], acknowledgment.match_index) + 1;
+}
+
 class MutatedServer final : public Process {
  public:
   MutatedServer(std::shared_ptr<const Config> config, NodeId self) : server_(std::move(config), self) {}
@@ -141,8 +154,17 @@ class MutatedServer final : public Process {
     const Actions server{server_, context};
     if (const auto* entries = message.as<AppendEntries>(); entries != nullptr && on(Mutant::proposed_term_regress))
       if (entries->term < server.state.term && server.state.role != Role::leader) server.step_down(entries->term);
-    if (const auto* request = message.as<kv::Request>(); request != nullptr && on(Mutant::leader_replaces_retried))
-      delete_uncommitted_copy(server, *request);
+    const auto* const request = message.as<kv::Request>();
+    if (request != nullptr && on(Mutant::leader_replaces_retried)) delete_uncommitted_copy(server, *request);
+    if (request != nullptr && on(Mutant::retry_extends_transfer) &&
+        request->command.as<TransferLeadership>() != nullptr)
+      server.state.duties.write().transfer_until = context.now() + server_.config().options.election_timeout.max;
+    const auto* const reply = message.as<AppendEntriesReply>();
+    const bool is_acknowledgment =
+        reply != nullptr && reply->success && reply->term == server.state.term && server.state.role == Role::leader;
+    if (is_acknowledgment && on(Mutant::resend_storm))
+      forget_entries_in_flight(server.state, server_.config().rank_of(from), *reply);
+    if (is_acknowledgment && on(Mutant::heartbeat_storm)) server_.on_timer(context, Server::heartbeat_timer);
     if (on(Mutant::catch_up_never_ends)) server.state.duties.write().joining = no_node;
     if (ignores(message)) return;
     EffectFilter(server_, context).run([&](Context& inner) { server_.on_message(inner, from, message); });

@@ -15,6 +15,15 @@ class ClientRules {
   [[nodiscard]] virtual bool was_applied(const kv::Session& session, const kv::Request& request) const {
     return request.serial <= session.serial;
   }
+  /// A retry waits for the copy that is already in the log. Logging it again would be safe, but a backlog would then
+  /// cause retries that lengthen it, and the overload would outlast its cause. Takes time linear in the backlog.
+  [[nodiscard]] virtual bool is_pending(const State& state, const kv::Request& request) const {
+    for (LogIndex index = state.log.last_index(); index > state.applied_index; index = index - 1)
+      if (const auto* logged = state.log.at(index).entry.command.as<kv::Request>();
+          logged != nullptr && *logged == request)
+        return true;
+    return false;
+  }
   [[nodiscard]] virtual kv::Machine::Mode apply_mode() const { return kv::Machine::Mode::once; }
   /// The reply may have been lost, so it is repeated. But a session has only the result of its latest request.
   [[nodiscard]] virtual bool repeats_reply(const kv::Session& session, const kv::Request& request) const {

@@ -183,7 +183,7 @@ Progress* Server::record_reply(Context& context, std::uint32_t rank, Term term, 
     progress = Progress{};
     progress.replica = replica;
     progress.next_index = state.log.last_index() + 1;
-    state.match_index[rank] = {};
+    state.match_index[rank] = rules_->replication->match_index_of_new_replica(state.match_index[rank]);
     find_strangers();
     context.observe(ReplicaReplaced{config_->servers[rank], replica});
   }

@@ -98,6 +98,8 @@ class ReplicationRules {
   [[nodiscard]] virtual LogIndex next_match_index(LogIndex match, LogIndex acknowledged) const {
     return std::max(match, acknowledged);
   }
+  /// Thesis §3.8: a follower that has lost its disk no longer has what it acknowledged.
+  [[nodiscard]] virtual LogIndex match_index_of_new_replica(LogIndex /*match*/) const { return {}; }
   /// A rejection counts only if it answers the current probe, or a request that is still unacknowledged.
   [[nodiscard]] virtual bool is_stale_rejection(const Progress& progress, LogIndex match, LogIndex rejected) const {
     if (progress.mode == Progress::Mode::probe) return rejected + 1 != progress.next_index;

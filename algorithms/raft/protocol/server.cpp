@@ -143,8 +143,9 @@ void Server::on(Context& context, NodeId, const kv::Request& request) {
       answer(context, asker, kv::Status::ok, session->result);
     return;
   }
-  state.waiting.add(asker);
-  append(context, {state.term, EntryKind::command, Message::of(request)});  // even if the log has an earlier copy
+  const bool is_new = state.waiting.add(asker);
+  if (!is_new && rules_->clients->is_pending(state, request)) return;
+  append(context, {state.term, EntryKind::command, Message::of(request)});
   context.sync();
   replicate_to_all(context);
 }

@@ -255,6 +255,13 @@ bool is_for_the_log(const Server& server, const kv::Request& request) {
   return kv::is_command(request.command) && !is_read(server, request);
 }
 
+bool awaits_commit(const Server& server, const kv::Request& request) {
+  const Message command = Message::of(request);
+  for (LogIndex index = std::max(server.commit, server.base) + 1; index <= server.last_index(); ++index)
+    if (server.at(index).entry.command == command) return true;
+  return false;
+}
+
 /// §3.10: the leader aborts the transfer after an election timeout, which it checks when it sends heartbeats.
 void hand_over(Server& server, NodeId to) {
   Office& office = server.office;
@@ -368,7 +375,7 @@ Ruling owes_service(const Server& server, const Occasion& occasion, const Histor
     return allowed_if(server.options().reads != Reads::local, rule, "does not answer a read");
   if (!server.office.heirs.empty()) return {rule};
   if (is_for_the_log(server, request))
-    return allowed_if(history.supersedes(request, server.committable), rule,
+    return allowed_if(awaits_commit(server, request) || history.supersedes(request, server.committable), rule,
                       "neither appends a client's request to its log nor answers it with the response cached in the "
                       "client's session");
   const std::optional<Members> next = wished(server, &request, server.commit);

@@ -159,7 +159,9 @@ OptionValues etcd_defaults() {
           .local_to("clients")
           .needing("clients")
           .sensible(multiple_of(1, "election_timeout"), multiple_of(10, "election_timeout")),
-      option("client_retry", &Options::client_retry, "a client tries the next server after this long without a reply")
+      option("client_retry", &Options::client_retry,
+             "a client tries the next server after this long without a reply; after trying them all, it waits twice "
+             "and then four times as long")
           .local_to("clients")
           .needing("clients")
           .sensible(percent_of(10, "election_timeout"), multiple_of(1, "election_timeout"))

@@ -15,6 +15,7 @@
 #include "algorithms/kv/operations.hpp"
 #include "algorithms/raft/commands.hpp"
 #include "algorithms/raft/facts.hpp"
+#include "algorithms/raft/invariants/budget.hpp"
 #include "algorithms/raft/invariants/judge.hpp"
 #include "algorithms/raft/mutants/careless_client.hpp"
 #include "algorithms/raft/mutants/mutated_server.hpp"
@@ -69,17 +70,23 @@ Parts bind(const SystemSetup& setup) {
     servers[node] = std::make_shared<const Config>(
         Config{options_of(setup, node), setup.servers, mutants, RarePaths<Rare>(setup.rare_paths),
                kv::AnyStateMachine::of(kv::Store()), kv::types(), names, election_timeout_min});
-  const RarePaths<kv::Rare> client_paths(setup.rare_paths >> rare_path_list.size());
+  const std::uint64_t client_bits = setup.rare_paths >> rare_path_list.size();
+  const RarePaths<kv::Rare> client_paths(client_bits);
+  const bool may_be_impatient = (client_bits >> std::to_underlying(kv::Rare::impatient) & 1U) != 0;
   std::map<NodeId, std::shared_ptr<const kv::ClientConfig>> clients;
+  Duration retry_min = Duration::max();
   for (const NodeId node : setup.clients) {
     const Options options = options_of(setup, node);
     clients[node] = std::make_shared<const kv::ClientConfig>(kv::ClientConfig{
         setup.servers, options.client_timeout, options.client_retry, client_paths, options.sessions_max > 0});
+    retry_min = std::min(retry_min, options.client_retry / (may_be_impatient ? kv::impatience : 1));
   }
   Parts parts;
-  parts.judges = [config = combined_config(servers), referee = Referee(setup.rare_paths)] {
+  parts.judges = [config = combined_config(servers), referee = Referee(setup.rare_paths),
+                  budget = message_budget(setup.servers.size(), retry_min)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(config, referee));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   parts.server = [servers](NodeId node) { return make_server(servers.at(node), node); };
@@ -173,6 +180,7 @@ Parts bind(const SystemSetup& setup) {
                          {"raft.progress", "nothing was committed", voters_left}};
   system.main_measures = service_measures({"raft.leaderless", "raft.leader_changes"});
   system.bundles = {bundle_of("raft", claims_and_rules()), reference_bundle(rule_infos())};
+  system.bundles.front().claims.emplace_back(message_budget_info.name);
   system.mutants = mutant_specs();
   system.rare_paths.assign(rare_path_list.begin(), rare_path_list.end());
   system.rare_paths.insert(system.rare_paths.end(), kv::rare_path_list.begin(), kv::rare_path_list.end());

@@ -52,6 +52,8 @@ Message some_command(Dice& dice, std::uint32_t servers, bool features) {
     case 4:
       return Message::of(SetVoters{{server(), server(), server(), server()}});
     case 5:
+    case 6:
+    case 7:
       return Message::of(TransferLeadership{server()});
     default:
       return Message::of(kv::Get{"x"});

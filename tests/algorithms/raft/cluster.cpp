@@ -84,22 +84,25 @@ void Cluster::boot(std::uint32_t id) {
   node.process = id < servers_ ? parts_.server({id}) : parts_.client({id});
   Durable durable{node.checkpoint, node.base, node.journal};
   if (!node.journal.empty() && node.journal.back().corrupt()) node.journal.pop_back();  // shown once, then gone
-  run(EventKind::start, id, no_node, nullptr,
-      [&](Context& context, Process& process) { process.on_start(context, durable); });
+  run(
+      EventKind::start, id, no_node, nullptr,
+      [&](Context& context, Process& process) { process.on_start(context, durable); }, &durable);
 }
 
-void Cluster::run(EventKind kind, std::uint32_t id, NodeId sender, const Message* message, const Handler& handler) {
+void Cluster::run(EventKind kind, std::uint32_t id, NodeId sender, const Message* message, const Handler& handler,
+                  const Durable* journal) {
   Node& node = nodes_[id];
   now_ += std::chrono::microseconds(1);
   ++events_;
   Effects effects;
   ByRank picker(id);
-  Context context({id}, {Monotonic(now_), Wall(now_)}, picker, effects, node.appended);
+  const Inputs inputs{.now = Monotonic(now_), .wall = Wall(now_), .appended = node.appended, .journal = journal};
+  Context context({id}, {inputs.now, inputs.wall}, picker, effects, node.appended);
   handler(context, *node.process);
   const FaceBox before = node.face;
   const bool changed = node.process->show(node.face);
-  const Step step{kind,          {id},   events_,   now_,    sender,  message,
-                  *node.process, before, node.face, changed, effects, *this};
+  const Step step{kind,   {id},      events_, now_,    sender, message, *node.process,
+                  before, node.face, changed, effects, *this,  inputs};
   if (judge_->concerns(step)) judge_->judge(step, verdicts_);
   apply(id, effects);
 }

@@ -131,7 +131,8 @@ class Cluster final : public WorldView {
   using Handler = std::function<void(Context&, Process&)>;
 
   void boot(std::uint32_t node);
-  void run(EventKind kind, std::uint32_t node, NodeId sender, const Message* message, const Handler& handler);
+  void run(EventKind kind, std::uint32_t node, NodeId sender, const Message* message, const Handler& handler,
+           const Durable* journal = nullptr);
   void apply(std::uint32_t node, const Effects& effects);
   void release(Node& node, NodeId id);
 

@@ -158,7 +158,7 @@ TEST_CASE("the catalogue lists raft") {
   bool found = false;
   for (const System* each : catalog()) found = found || each == &system();
   CHECK(found);
-  CHECK(system().bundles.front().claims.size() == claim_infos().size() + rule_infos().size());
+  CHECK(system().bundles.front().claims.size() == claim_infos().size() + rule_infos().size() + 1);  // the budget
 }
 
 }  // namespace raft_codec_test

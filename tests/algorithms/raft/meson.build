@@ -13,7 +13,9 @@ algorithm_tests += files(
   'reference_test.cpp',
   'rules_test.cpp',
   'stories.cpp',
+  'stories_causes.cpp',
   'stories_features.cpp',
   'spoilt_memory_test.cpp',
   'tables_test.cpp',
+  'work_test.cpp',
 )

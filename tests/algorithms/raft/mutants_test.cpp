@@ -7,6 +7,7 @@
 
 #include <doctest/doctest.h>
 
+#include "algorithms/raft/invariants/budget.hpp"
 #include "algorithms/raft/reference/rules.hpp"
 #include "tests/algorithms/raft/stories.hpp"
 
@@ -108,16 +109,14 @@ TEST_CASE("every mutant has a story, and every claim that can fall a mutant") {
     mutants.insert(story.mutant);
     claims.insert(story.claim);
   }
-  std::size_t told = 0;
   for (const MutantSpec& spec : mutant_specs()) {
     const auto is_broken = [&](const ClaimInfo& rule) { return rule.name == spec.breaks; };
     if (std::ranges::any_of(rule_infos(), is_broken)) continue;  // reference_test.cpp
-    ++told;
+    if (spec.breaks == message_budget_info.name) continue;       // work_test.cpp
     CAPTURE(spec.name);
     CHECK(mutants.count(spec.name) == 1);
     CHECK(claims.count(spec.breaks) == 1);
   }
-  CHECK(mutants.size() == told);
   for (const ClaimInfo& info : claim_infos()) {
     if (info.kind == ClaimKind::sometimes) continue;
     CAPTURE(info.name);

@@ -105,7 +105,7 @@ TEST_CASE("a deposed leader that believes its lease is valid serves reads under 
 }
 
 TEST_CASE("a match index that no follower acknowledged is reported before it leads to a commit") {
-  Cluster cluster({5, 1, {}, {}, {}});
+  Cluster cluster({5, 1, {}, {}, {"raft.match_index_acknowledged"}});
   cluster.elect(0, {1, 2});
   cluster.settle();
   cluster.heartbeat(0);

@@ -309,6 +309,7 @@ void tell_figure_8(Cluster& cluster) {
 std::vector<Story> stories() {
   std::vector<Story> all = core_stories();
   for (const Story& story : feature_stories()) all.push_back(story);
+  for (const Story& story : cause_stories()) all.push_back(story);
   return all;
 }
 

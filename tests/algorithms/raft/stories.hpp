@@ -19,6 +19,8 @@ struct Story {
 [[nodiscard]] std::vector<Story> core_stories();
 /// Of pre-vote, check-quorum, members, snapshots and reads.
 [[nodiscard]] std::vector<Story> feature_stories();
+/// Of the invariants that are violated at a bug's cause.
+[[nodiscard]] std::vector<Story> cause_stories();
 [[nodiscard]] std::vector<Story> stories();
 
 /// Server 0 leads term 1, and its no-op is committed everywhere.

@@ -47,8 +47,7 @@ TEST_CASE("a rule has one meaning for the built-in Raft and for records") {
     else
       CHECK_MESSAGE((same->kind == rule.kind && same->about == rule.about && same->title == rule.title), rule.name);
   }
-  CHECK(only_for_records == std::set<std::string_view>{"raft.catches_up", "raft.match_index_replicated",
-                                                       "raft.state_machines_agree", "raft.vote_up_to_date"});
+  CHECK(only_for_records == std::set<std::string_view>{"raft.catches_up", "raft.match_index_replicated"});
 }
 
 }  // namespace orrery::spec::builtin::builtin_raft_test

@@ -21,6 +21,8 @@
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/raft/backlog.hpp"
+#include "algorithms/raft/server.hpp"
 
 namespace orrery::locking {
 
@@ -241,7 +243,8 @@ void SessionJudge::judge_request(const Step& step, const kv::Request& request, V
     return std::holds_alternative<Append>(effect) ||
            (reply != nullptr && reply->session == request.session && reply->serial == request.serial);
   });
-  verdicts.check(SessionClaim::told_again, heeded, step.node, [&] {
+  const bool is_served = heeded || raft::is_in_backlog(step.process.as<raft::Server>()->state, request);
+  verdicts.check(SessionClaim::told_again, is_served, step.node, [&] {
     return cited(step.world, "{} has granted {} to {}, but does not answer a repeated request for it", step.node,
                  CitedKey{*lock}, request.session.client);
   });

@@ -20,7 +20,9 @@
 #include "algorithms/locking/reference/service/reference_client.hpp"
 #include "algorithms/locking/reference/service/reference_leader.hpp"
 #include "algorithms/locking/reference/service/reference_state.hpp"
+#include "algorithms/raft/backlog.hpp"
 #include "algorithms/raft/records.hpp"
+#include "algorithms/raft/server.hpp"
 #include "algorithms/raft/state.hpp"
 
 namespace orrery::locking {
@@ -246,7 +248,7 @@ class ServerStep {
     if (again) return;
     const bool logs =
         does<Append>([&](const Append& each) { return request_in(each) && *request_in(each) == request; });
-    check(Rule::request_served, logs,
+    check(Rule::request_served, logs || raft::is_in_backlog(step_.process.as<raft::Server>()->state, request),
           [&] { return fmt::format("is the leader, but does not append {} to its log", text(request)); });
   }
   void judge_reply(NodeId to, const kv::Reply& reply) {
