@@ -34,6 +34,7 @@ tool_tests += files(
   'engine/shrink/shrink_budget_test.cpp',
   'engine/shrink/shrink_command_test.cpp',
   'engine/shrink/shrink_crash_test.cpp',
+  'engine/shrink/shrink_late_test.cpp',
   'engine/shrink/shrink_nature_test.cpp',
   'engine/shrink/shrink_test.cpp',
   'engine/shrink/shrink_time_test.cpp',

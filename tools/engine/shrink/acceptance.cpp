@@ -138,6 +138,7 @@ sim::RunLimits Acceptance::limits_near(const Fell& run) const {
   sim::RunLimits limits;
   if (original_.failure.death == hang) return limits;
   limits.until_event = std::max(4 * run.size.events, short_run);
+  if (budget_.is_costly(run.size.events)) limits.until_event = run.size.events * 3 / 2;
   if (original_.backend().reruns_are_cheap()) return limits;
   // An idle server costs time too. With fewer faults a failure rarely comes much later.
   limits.until_event = 2 * run.size.events + 100;

@@ -70,12 +70,51 @@ Start start_of(const Recorded& recorded, const Variant& variant) {
   return {variant.keep, {std::move(setup), std::move(acts)}};
 }
 
+/// The first `head` acts after the boots, and the last `tail` acts right after them. In between, all nodes come up and
+/// finish what they were doing.
+sim::Counterexample without_middle(const sim::Counterexample& run, std::size_t head, std::size_t tail) {
+  const std::span<const explore::Act> acts = run.acts;
+  const auto first = acts.first(sim::boots_in(acts).size() + head);
+  sim::Counterexample ends{run.setup, {first.begin(), first.end()}};
+  for (const NodeId node : run.setup.all().members()) ends.acts.push_back({{explore::Move::Kind::restart, node}});
+  ends.acts.push_back(sim::settle_among(run.setup.all()));
+  const auto end_of = [](std::span<const explore::Act> part) {
+    return part.empty() ? Duration(0) : std::ranges::max_element(part, {}, &explore::Act::at)->at;
+  };
+  const Duration cut = end_of(acts.first(acts.size() - tail)) - end_of(first);
+  for (const explore::Act& act : acts.last(tail)) ends.acts.emplace_back(act).at = std::max(act.at - cut, Duration(0));
+  return ends;
+}
+
+/// The start, or only its ends if it is long and they suffice; nullopt if it does not reproduce the failure. Unlike a
+/// cut in the scenario, this keeps the order of the last events, however rare that is.
+std::optional<Start> failing_part_of(Start start, const Task& task) {
+  constexpr std::size_t shortest_end = 250;
+  const auto fails = [&](const sim::Counterexample& run) {
+    return !task.out_of_time() && Attempt(task, Draft(task.recorded, start.keep)).start_from(run);
+  };
+  const std::size_t length = start.run.acts.size();
+  for (std::size_t tail = shortest_end; length > long_run_events && tail <= length / 3; tail *= 2)
+    for (const std::size_t head : {std::size_t{0}, shortest_end, 4 * shortest_end})
+      if (sim::Counterexample ends = without_middle(start.run, head, tail); fails(ends))
+        return Start{start.keep, std::move(ends)};
+  return fails(start.run) ? std::optional(std::move(start)) : std::nullopt;
+}
+
 /// First verify only at the end, which is fast. If that ends in a different failure, verify each step.
 constexpr std::array cares{Attempt::Care::at_the_end, Attempt::Care::at_each_step};
+
+/// Only a short list is worth finishing after its part of the budget is used up. A few more replays of a long one could
+/// leave nothing for the other passes.
+bool is_too_late_for(const Start& start, const Task& task) {
+  constexpr std::size_t short_list = 1'000;
+  return start.run.acts.size() > short_list && task.out_of_time();
+}
 
 /// Lowers each number that does not affect the failure.
 void lower_counts(Draft& draft, const Task& task, const Start& start) {
   for (const std::string& count : draft.counts()) {
+    if (is_too_late_for(start, task)) return;
     Draft lowered = draft;
     lowered.lower(count);
     if (Attempt(task, lowered).start_from(start.run)) draft = std::move(lowered);
@@ -97,6 +136,7 @@ Json shortened_by(const Way& way, const Task& task, const Start& start) {
   Draft draft(task.recorded, start.keep);
   if (way.lower) lower_counts(draft, task, start);
   for (const Attempt::Care care : cares) {
+    if (is_too_late_for(start, task)) break;
     Attempt attempt(task, draft, care);
     if (!attempt.start_from(start.run) || !attempt.shorten(way.backwards)) continue;
     return result_of(attempt);
@@ -131,8 +171,8 @@ using Method = Json (*)(const Way&, const Task&, const Start&);
 std::optional<Candidate> shortest_steps(const Task& task, Method method) {
   for (const Variant& variant : variants_of(task.recorded)) {
     if (task.out_of_time()) break;
-    const Start start = start_of(task.recorded, variant);
-    if (!Attempt(task, Draft(task.recorded, start.keep)).start_from(start.run)) continue;
+    const std::optional<Start> start = failing_part_of(start_of(task.recorded, variant), task);
+    if (!start) continue;
     Json best;
     const auto take = [&](std::size_t, Json result) {
       if (is_better_result(result, best)) best = std::move(result);
@@ -140,7 +180,7 @@ std::optional<Candidate> shortest_steps(const Task& task, Method method) {
     };
     task.acceptance.budget().run_in_order({.count = ways.size(),
                                            .are_long = true,
-                                           .work = [&](std::size_t way) { return method(ways.at(way), task, start); },
+                                           .work = [&](std::size_t way) { return method(ways.at(way), task, *start); },
                                            .take = take,
                                            .is_over = [&] { return task.acceptance.budget().is_out_of_time(); }});
     if (!best.is_null()) return read_candidate(std::move(best[1]));
@@ -162,18 +202,8 @@ void offer_steps(Reduction& reduction, const Recorded& recorded, const ShrinkReq
 
 /// Records the candidate's run, and applies the method to its steps.
 void offer_steps_of(Reduction& reduction, const Candidate& candidate, Method method) {
-  const Task& task = reduction.task();
-  Json file = candidate.file;
-  file["seed"] = candidate.seed;
-  const std::vector<scenario::Scenario> small =
-      scenario::load_scenarios("small.json", file.dump(), std::span(&task.recorded.plan.system, 1));
-  ShrinkRequest again = task.request;
-  again.scenario = &small.front();
-  again.seed = candidate.seed;
-  again.strategy = {};
-  again.mutations.clear();
-  again.picks.reset();
-  offer_steps(reduction, record(again, reduction.budget()), again, method);
+  const CandidateRequest again(candidate, reduction.task().request);
+  offer_steps(reduction, record(again.request(), reduction.budget()), again.request(), method);
 }
 
 }  // namespace

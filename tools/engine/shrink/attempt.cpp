@@ -77,7 +77,7 @@ Attempt::Attempt(const Task& task, Draft draft, Care care)
                  [this, care](const sim::Counterexample& run) {
                    return care == Care::at_the_end || is_original_failure(run);
                  }},
-            task.acceptance.budget()) {}
+            task.acceptance.budget().replays()) {}
 
 std::optional<sim::ActReplay> Attempt::boot(const sim::ReplaySetup& setup, std::span<const explore::Act> boots) const {
   task_.acceptance.budget().charge(events_per_load);
@@ -100,7 +100,9 @@ bool Attempt::start_near(const sim::Counterexample& near, std::uint64_t round) {
 }
 
 bool Attempt::shorten(bool backwards) {
+  constexpr std::size_t steps_max = 1'000;  // nobody reads more, and writing and verifying them takes long
   is_minimal_ = sim::minimize_steps(best_, *task_.recorded.plan.system, backwards);
+  if (best_.length() > steps_max) return false;
   shorten_operations();
   if (!is_original_failure(run())) return false;
   written_ = written();

@@ -50,7 +50,8 @@ class Attempt {
   [[nodiscard]] bool start_from(const sim::Counterexample& start);
   /// Starts from a list that sim::search_causes() finds, if it finds one.
   [[nodiscard]] bool start_near(const sim::Counterexample& near, std::uint64_t round);
-  /// See sim::minimize_steps(). Returns false if the result shows a different failure. REQUIRES: it has started.
+  /// See sim::minimize_steps(). Returns false if the result shows a different failure, or is far too long for a file.
+  /// REQUIRES: it has started.
   [[nodiscard]] bool shorten(bool backwards);
 
   [[nodiscard]] const sim::Counterexample& run() const { return best_.run(); }

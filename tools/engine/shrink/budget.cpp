@@ -37,12 +37,18 @@ std::uint64_t events_in(std::chrono::nanoseconds time, std::uint64_t per_second)
 
 }  // namespace
 
-Budget::Budget(ProcessPair& pair, const ShrinkRequest& request)
+Budget::Budget(ProcessPair& pair, const ShrinkRequest& request, std::chrono::nanoseconds trial_time)
     : pair_(pair),
       processes_(request.jobs),
       events_per_second_(events_per_second_of(request.scenario->plan)),
       events_(request.events.value_or(events_in(request.time_limit, events_per_second_))),
-      time_(request.time_limit) {}
+      time_(request.time_limit),
+      trial_time_(trial_time) {}
+
+bool Budget::is_costly(std::uint64_t events) const {
+  constexpr std::uint64_t runs_needed = 400;
+  return events > std::max(long_run_events, events_ / runs_needed);
+}
 
 const std::string* Budget::take(const std::function<void()>& work) {
   ++spent_.attempts;
@@ -52,6 +58,19 @@ const std::string* Budget::take(const std::function<void()>& work) {
   if (death != nullptr)
     charge(*death == hang ? events_in(hang_time_, events_per_second_) : events_per_death + progress().events);
   return death;
+}
+
+const std::string* Budget::take_in_time(const std::function<void()>& work) {
+  static const std::string out_of_time = too_short;
+  constexpr std::chrono::milliseconds brief(20);  // a short list can still be finished
+  const std::chrono::nanoseconds left = time_ - std::min(time_used(), time_) + brief;
+  if (left >= trial_time_) return take(work);
+  pair_.set_trial_time(left);
+  const std::string* const death = take(work);
+  pair_.set_trial_time(trial_time_);
+  if (death == nullptr || *death != hang) return death;
+  spent_.timed_out = true;
+  return &out_of_time;
 }
 
 std::chrono::nanoseconds Budget::time_used() {
@@ -79,7 +98,7 @@ void Budget::add_reserve() { events_ = std::max(events_, spent_.events) + events
 void Budget::reserve_time() { time_ -= std::min(time_used(), time_); }
 
 void Budget::set_hang_time(std::chrono::nanoseconds time) {
-  hang_time_ = time;
+  hang_time_ = trial_time_ = time;
   pair_.set_trial_time(time);
 }
 

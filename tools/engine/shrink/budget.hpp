@@ -17,18 +17,26 @@ namespace orrery::tools {
 
 using trace::Json;
 
+/// A run with more events than this is shortened before it is minimized.
+inline constexpr std::uint64_t long_run_events = 5'000;
+
 class Budget final : public sim::Trials {
  public:
-  /// Must be created and used within `pair`.
-  Budget(ProcessPair& pair, const ShrinkRequest& request);
+  /// Must be created and used within `pair`, which ends a trial after `trial_time`.
+  Budget(ProcessPair& pair, const ShrinkRequest& request, std::chrono::nanoseconds trial_time);
 
   [[nodiscard]] sim::TrialProgress& progress() override { return pair_.progress(); }
   void charge(std::uint64_t events) override { spent_.events += events; }
+  /// Trials that also die at the time limit, unless they are brief. They are for replays of acts, which slow down as
+  /// undelivered messages pile up.
+  [[nodiscard]] sim::Trials& replays() { return replays_; }
 
   /// The number of events that all attempts together may take.
   [[nodiscard]] std::uint64_t events() const { return events_; }
   [[nodiscard]] std::uint64_t attempts() const { return spent_.attempts; }
   [[nodiscard]] bool is_used_up() { return spent_.events >= events_ || is_out_of_time(); }
+  /// Whether a run of this length is long, and the whole budget pays for too few of them to minimize it step by step.
+  [[nodiscard]] bool is_costly(std::uint64_t events) const;
   /// Whether the time limit is near, or the user has interrupted.
   [[nodiscard]] bool is_out_of_time() { return is_past(time_); }
   /// Whether time has cut any work short, which makes the result depend on the machine.
@@ -66,7 +74,22 @@ class Budget final : public sim::Trials {
     bool timed_out = false;
   };
 
+  class Replays final : public sim::Trials {
+   public:
+    explicit Replays(Budget& budget) : budget_(budget) {}
+    [[nodiscard]] sim::TrialProgress& progress() override { return budget_.progress(); }
+    void charge(std::uint64_t events) override { budget_.charge(events); }
+
+   private:
+    [[nodiscard]] const std::string* take(const std::function<void()>& work) override {
+      return budget_.take_in_time(work);
+    }
+
+    Budget& budget_;
+  };
+
   [[nodiscard]] const std::string* take(const std::function<void()>& work) override;
+  [[nodiscard]] const std::string* take_in_time(const std::function<void()>& work);
   [[nodiscard]] std::chrono::nanoseconds time_used();
   [[nodiscard]] bool is_past(std::chrono::nanoseconds time);
   void run_in_parallel(const Jobs& jobs);
@@ -77,6 +100,8 @@ class Budget final : public sim::Trials {
   std::uint64_t events_per_second_;
   std::uint64_t events_;
   std::chrono::nanoseconds time_;
+  std::chrono::nanoseconds trial_time_;
+  Replays replays_{*this};
   std::chrono::nanoseconds hang_time_ = std::chrono::seconds(1);
   Spent spent_;
   std::chrono::nanoseconds time_offset_{};  // makes the pair's CPU time that of the jobs that were taken

@@ -27,7 +27,7 @@ auto rank_of(const Candidate& candidate) {
 }  // namespace
 
 bool Candidate::is_within(const Shrunk::Size& size) const {
-  return events() <= size.events && (is_list_of_steps(file) || actions() <= std::max(size.actions, 2 * few_steps));
+  return events() <= size.events && actions() <= std::max(size.actions, 2 * few_steps);
 }
 
 bool Candidate::needs_no_seed() const { return is_quiet(file) || (others.tried > 0 && others.failing == others.tried); }

@@ -13,7 +13,6 @@
 namespace orrery::tools {
 namespace {
 
-constexpr std::uint64_t long_run = 5'000;  // events; a longer run cannot be minimized in the time available
 constexpr std::uint64_t other_seeds = 200;
 
 /// Whether the run fails. Killing its process counts as a failure.
@@ -54,7 +53,7 @@ std::vector<std::uint64_t> seeds_to_try(const ShrinkRequest& request, const Acce
   if (!request.mutations.empty()) return seeds;
   sim::RunLimits limits;
   limits.until_event = events;
-  for (std::uint64_t i = 1; i <= other_seeds && *limits.until_event > long_run; ++i) {
+  for (std::uint64_t i = 1; i <= other_seeds && *limits.until_event > long_run_events; ++i) {
     if (out_of_time()) break;
     const std::optional<Fell> other = acceptance.failure_in(request, request.seed + i, limits);
     if (!other || other->size.events >= *limits.until_event) continue;

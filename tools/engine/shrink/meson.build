@@ -17,6 +17,7 @@ shrink_sources = files(
   'load.cpp',
   'nature.cpp',
   'passes.cpp',
+  'quiet_time.cpp',
   'random_changes.cpp',
   'recorded.cpp',
   'reduction.cpp',

@@ -1,6 +1,6 @@
-// The order of the passes. Steps give the best results, so they are tried first and again whenever the scenario has
-// become simpler. For unmodified binaries every thread switch and TCP segment would be a step, so they keep their
-// clock.
+// The order of the passes. A long run is cut first, which makes all later attempts cheaper. Steps give the best
+// results, so they are tried next, and again whenever the scenario has become simpler. For unmodified binaries every
+// thread switch and TCP segment would be a step, so they keep their clock.
 #include "tools/engine/shrink/passes.hpp"
 
 #include <array>
@@ -33,6 +33,14 @@ bool until_ideal(const Reduction& reduction) {
   return reduction.has_begun() && !(best && best->is_ideal());
 }
 
+bool while_costly(const Reduction& reduction) { return reduction.runs_are_costly() && unless_good(reduction); }
+
+/// A costly run is not worth its steps once there is a smaller one.
+bool unless_replaced(const Reduction& reduction) {
+  return unless_good(reduction) &&
+         !(reduction.has_begun() && reduction.budget().is_costly(reduction.recorded().fell.size.events));
+}
+
 /// Steps that wait for a time may be harder to read than a timed scenario with one fault.
 bool unless_steps_suffice(const Reduction& reduction) {
   const std::optional<Candidate>& best = reduction.best();
@@ -45,12 +53,14 @@ void simplify_within_input(Reduction& reduction) {
   if (reduction.return_within_input() || !reduction.current().minimal) pass::simplify(reduction);
 }
 
-constexpr ShrinkPass original_steps{"minimizing the run's steps", pass::original_as_steps, in_any_case, 25};
+constexpr ShrinkPass original_steps{"minimizing the run's steps", pass::original_as_steps, unless_replaced, 25};
 constexpr ShrinkPass current_steps{"minimizing the smaller run's steps", pass::current_as_steps, once_begun, 15};
 constexpr ShrinkPass other_steps{"searching for other steps", pass::search_steps, unless_good, 15};
 constexpr ShrinkPass random_walk{"trying random changes", pass::change_at_random, until_ideal, 60};
 
 constexpr std::array passes_for_simulated = std::to_array<ShrinkPass>({
+    {"moving the last faults to the start", pass::keep_last_faults, has_time_to_cut, 15},
+    {"removing faults and load", pass::remove_in_bulk, while_costly, 50},
     original_steps,
     {"removing faults, load and options", pass::simplify, unless_steps_suffice, 50},
     {"shortening the run", pass::shorten_run, until_ideal, 25},
@@ -91,6 +101,11 @@ void run_and_offer(const ShrinkPass& each, Reduction& reduction) {
 }
 
 }  // namespace
+
+std::optional<Candidate> sooner_failure(Reduction& reduction) {
+  run_pass({"cutting the quiet time", pass::cut_quiet_time, has_time_to_cut, 20}, reduction);
+  return reduction.has_begun() ? std::optional(reduction.current()) : std::nullopt;
+}
 
 void run_passes(Reduction& reduction) {
   if (has_own_fault_model(reduction.recorded().plan)) {

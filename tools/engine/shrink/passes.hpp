@@ -2,10 +2,15 @@
 // used up. passes.cpp lists them in order.
 #pragma once
 
+#include <optional>
+
 #include "tools/engine/shrink/reduction.hpp"
 
 namespace orrery::tools {
 
+/// The scenario with less quiet time before and between its faults, if that fails much sooner. It keeps its random
+/// schedules, so it can replace the original for other seeds too. REQUIRES: no pass has run.
+[[nodiscard]] std::optional<Candidate> sooner_failure(Reduction& reduction);
 /// Runs all passes that suit the system. The result is Reduction::best(), if there is one.
 void run_passes(Reduction& reduction);
 /// Runs the last passes, for a result that is still long or depends on its seed. REQUIRES: that result is the
@@ -13,6 +18,12 @@ void run_passes(Reduction& reduction);
 void run_last_passes(Reduction& reduction);
 
 namespace pass {
+
+// quiet_time.cpp
+/// Shortens the stretches of the scenario in which no fault starts or ends. REQUIRES: has_time_to_cut().
+void cut_quiet_time(Reduction& reduction);
+/// The same for the faults that fired, and for the last few of them alone.
+void keep_last_faults(Reduction& reduction);
 
 // as_acts.cpp
 /// Shrinks the original run within the fault rules of its system, if that has any.
@@ -30,6 +41,8 @@ void search_steps(Reduction& reduction);
 /// Lists the faults that fired. Then removes faults, workloads, nodes and options, and rounds numbers, until nothing
 /// changes.
 void simplify(Reduction& reduction);
+/// The part of that which gains the most for each attempt: removes faults and workloads in chunks.
+void remove_in_bulk(Reduction& reduction);
 /// Tries the first few numbers of servers.
 void remove_nodes(Reduction& reduction);
 /// Removes workloads, lowers their rates and numbers of clients, and moves the faults toward the start.
@@ -66,6 +79,9 @@ void lower_variables(Reduction& reduction);
 void tidy(Reduction& reduction);
 
 }  // namespace pass
+
+/// Whether the current run is long, and keeps a clock on which its faults may be moved.
+[[nodiscard]] bool has_time_to_cut(const Reduction& reduction);
 
 /// The file with a duration that ends soon after the violation.
 [[nodiscard]] Json with_early_end(const Reduction& reduction, Json file);

@@ -2,6 +2,7 @@
 #include "tools/engine/shrink/recorded.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include <fmt/format.h>
@@ -128,6 +129,18 @@ Recorded record(const ShrinkRequest& request, sim::Trials& trials,
       if (setup.name == recorded.failure.claim && setup.within) recorded.within = *setup.within;
   }
   return recorded;
+}
+
+CandidateRequest::CandidateRequest(const Candidate& candidate, ShrinkRequest original) : request_(std::move(original)) {
+  Json file = candidate.file;
+  file["seed"] = candidate.seed;
+  scenario_ = std::make_shared<const scenario::Scenario>(
+      scenario::load_scenarios("small.json", file.dump(), std::array{request_.scenario->system}).front());
+  request_.scenario = scenario_.get();
+  request_.seed = candidate.seed;
+  request_.strategy = {};
+  request_.mutations.clear();
+  request_.picks.reset();
 }
 
 Json with_one_check(Json document, const std::string& claim) {

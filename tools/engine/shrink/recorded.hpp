@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,19 @@ struct Recorded {  // NOLINT(bugprone-exception-escape): JSON moves without thro
 /// That also detects nondeterminism. If the run kills its process, the last step is the one that did so.
 [[nodiscard]] Recorded record(const ShrinkRequest& request, sim::Trials& trials,
                               const std::function<void(const Recorded&)>& on_failure = {});
+
+/// The request for the plain run of a candidate, in place of the original one.
+class CandidateRequest {
+ public:
+  CandidateRequest(const Candidate& candidate, ShrinkRequest original);
+
+  /// Valid for as long as this object or a copy of it lives.
+  [[nodiscard]] const ShrinkRequest& request() const { return request_; }
+
+ private:
+  std::shared_ptr<const scenario::Scenario> scenario_;
+  ShrinkRequest request_;
+};
 
 /// Makes the document check only this property. In a scenario of steps, another property may be violated first that
 /// the delays of the recorded run had kept.

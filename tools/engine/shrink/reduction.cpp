@@ -63,7 +63,8 @@ std::optional<Candidate> Reduction::attempt(const Json& file, const Demands& dem
   if (demands.events_percent > 0) events = std::min(events, current_.events() * demands.events_percent / 100);
   sim::RunLimits own = limits();
   if (own.until_event && events < *own.until_event) own.until_event = events + 1;
-  const std::uint64_t seeds = is_quiet(file) ? 1 : runs_are_slow() ? (demands.seeds + 5) / 6 : demands.seeds;
+  std::uint64_t seeds = runs_are_slow() ? (demands.seeds + 5) / 6 : demands.seeds;
+  if (is_quiet(file) || runs_are_costly()) seeds = 1;
   for (std::uint64_t i = 0; i < seeds; ++i) {
     if (i > 0 && i == current_.seed) continue;
     if (i > 0 && (has_begun_ ? budget().is_out_of_time() : is_over())) break;
@@ -82,12 +83,11 @@ std::uint64_t Reduction::key_of(const Json& file, const Demands& demands) const 
 
 std::optional<std::size_t> Reduction::take_first(std::size_t count, const std::function<Json(std::size_t)>& file_at,
                                                  const Demands& demands) {
-  constexpr std::uint64_t long_run = 5'000;
   std::optional<std::size_t> taken;
   std::optional<Candidate> candidate;
   std::vector<std::uint64_t> rejected;  // kept apart until the end, since parallel jobs would not see them
   budget().run_in_order({.count = count,
-                         .are_long = runs_are_slow() || current_.events() >= long_run,
+                         .are_long = runs_are_slow() || current_.events() >= long_run_events,
                          .work = [&](std::size_t i) -> Json {
                            const Json file = file_at(i);
                            if (file.is_null() || (has_begun_ && file == current_.file)) return nullptr;
@@ -156,6 +156,7 @@ void Reduction::try_other_seeds() {
   Candidate::Seeds& others = current_.others;
   for (std::uint64_t seed = 1; others.tried < count && !budget().is_out_of_time(); ++seed) {
     if (runs_are_slow() && (others.failing < others.tried || budget().is_used_up())) return;
+    if (runs_are_costly() && others.failing < others.tried) return;
     if (seed == current_.seed) continue;
     ++others.tried;
     if (task_.acceptance.failure_in(file(), seed, limits())) ++others.failing;

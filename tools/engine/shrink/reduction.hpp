@@ -38,6 +38,8 @@ class Reduction {
   [[nodiscard]] const Recorded& recorded() const { return task_.recorded; }
   [[nodiscard]] Budget& budget() const { return task_.acceptance.budget(); }
   [[nodiscard]] bool runs_are_slow() const { return !task_.recorded.backend().reruns_are_cheap(); }
+  /// Whether the current run is so long that the budget pays for few attempts. Each then gets only one seed.
+  [[nodiscard]] bool runs_are_costly() const { return !runs_are_slow() && budget().is_costly(current_.events()); }
   [[nodiscard]] const Shrunk::Size& input() const { return input_; }
   /// Whether the current pass has used up its part of the budget.
   [[nodiscard]] bool is_over() const { return is_over_(); }

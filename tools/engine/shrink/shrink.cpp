@@ -89,27 +89,32 @@ std::string describe_fewer_faults(const Reduction& reduction, const Candidate& r
 }
 
 /// Drivers send more requests when fewer faults hinder them, above all without a long outage. Until their load is
-/// lowered, a longer run is the price of removing faults.
-Shrunk::Size largest_result(const Recorded& found) {
+/// lowered, a longer run is the price of removing faults. In a C++ test and under PCT, the order of all events is part
+/// of the input, so each may become a step.
+Shrunk::Size largest_result(const Recorded& found, const ShrinkRequest& request) {
   constexpr std::uint64_t growth_max = 4;
+  const auto& [actions, events] = found.fell.size;
+  if (has_own_fault_model(found.plan) || request.strategy.kind == sim::StrategyKind::pct)
+    return {std::max(actions, events), events};
   const bool has_drivers =
       found.document.at("system").contains("drivers") || found.document.at("system").contains("suites");
-  return {found.fell.size.actions, found.fell.size.events * (has_drivers ? growth_max : 1)};
+  return {actions, events * (has_drivers ? growth_max : 1)};
 }
 
 std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Recorded& found,
-                                         const Acceptance& acceptance) {
+                                         const Acceptance& acceptance, const Shrunk::Size& largest) {
   Budget& budget = acceptance.budget();
   std::optional<BestOfSeeds> best;
   const bool is_test = has_own_fault_model(found.plan);  // whose steps are single events
   const auto minimize = [&](const ShrinkRequest& own, const Recorded& recorded) {
-    Reduction reduction(recorded, own, acceptance, largest_result(found));
+    Reduction reduction(recorded, own, acceptance, largest);
     run_passes(reduction);
     const std::optional<Candidate>& result = reduction.best();
     if (!result) return;
     if (best && !(is_test ? result->events() < best->candidate.events() : is_better(*result, best->candidate))) return;
-    best = BestOfSeeds{*result, own, result->is_within(recorded.fell.size) ? recorded.fell.size : found.fell.size,
-                       describe_fewer_faults(reduction, *result)};
+    const bool is_smaller = result->is_within(largest_result(recorded, own));
+    best =
+        BestOfSeeds{*result, own, (is_smaller ? recorded : found).fell.size, describe_fewer_faults(reduction, *result)};
   };
   const auto is_good = [&] { return best && best->candidate.is_good(); };
   // With a hang or with unmodified binaries, every further seed would be slow.
@@ -144,6 +149,23 @@ std::optional<BestOfSeeds> best_of_seeds(const ShrinkRequest& request, const Rec
   return best;
 }
 
+/// A failure that comes late is minimized as the scenario in which it comes early. The result then counts as one of the
+/// requested run, since no seed of the original scenario gives the run that it came from.
+std::optional<BestOfSeeds> best_from_earliest(const ShrinkRequest& request, const Recorded& found,
+                                              const Acceptance& acceptance) {
+  const Shrunk::Size largest = largest_result(found, request);
+  Reduction reduction(found, request, acceptance, largest);
+  const std::optional<Candidate> sooner = sooner_failure(reduction);
+  if (!sooner) return best_of_seeds(request, found, acceptance, largest);
+  const CandidateRequest early(*sooner, request);
+  std::optional<BestOfSeeds> best =
+      best_of_seeds(early.request(), record(early.request(), acceptance.budget()), acceptance, largest);
+  if (!best) return std::nullopt;
+  best->request = request;
+  best->before = found.fell.size;
+  return best;
+}
+
 /// Gives a result that is still long, or depends on its seed, to the last passes.
 void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& found, const Acceptance& acceptance) {
   const sim::Backend& backend = found.backend();
@@ -151,7 +173,7 @@ void improve(BestOfSeeds& best, const ShrinkRequest& request, const Recorded& fo
     return;
   if (has_own_fault_model(found.plan) && is_list_of_steps(best.candidate.file)) return;
   acceptance.budget().add_reserve();
-  Reduction reduction(found, request, acceptance, found.fell.size);
+  Reduction reduction(found, request, acceptance, largest_result(found, request));
   reduction.offer(best.candidate);
   reduction.set_current(best.candidate);
   run_last_passes(reduction);
@@ -238,8 +260,8 @@ void write_minimized(const BestOfSeeds& best, const Recorded& found, const Accep
 }
 
 /// The whole minimization, run inside a ProcessPair.
-Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
-  Budget budget(pair, request);
+Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair, nanoseconds trial_time) {
+  Budget budget(pair, request, trial_time);
   Shrunk report;
   report.seed = request.seed;
   budget.report("running the seed");
@@ -258,7 +280,7 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair) {
   else
     budget.reserve_time();
   const Acceptance acceptance(request, found, budget);
-  if (std::optional<BestOfSeeds> best = best_of_seeds(request, found, acceptance)) {
+  if (std::optional<BestOfSeeds> best = best_from_earliest(request, found, acceptance)) {
     improve(*best, request, found, acceptance);
     minimize_options(*best, acceptance);
     write_minimized(*best, found, acceptance, report);
@@ -304,7 +326,8 @@ Shrunk shrink(const ShrinkRequest& request) {
     if (!what.starts_with(found_mark) && request.progress) request.progress(what);
   };
   ProcessPair pair(limits);
-  const ProcessPair::Answer answer = pair.play([&] { return encode_shrunk(shrink_within(request, pair)); });
+  const ProcessPair::Answer answer =
+      pair.play([&] { return encode_shrunk(shrink_within(request, pair, limits.time)); });
   if (answer.death.empty()) {
     Shrunk report = decode_shrunk(answer.text);
     // The child process cannot tell an interrupt from the end of its time.

@@ -37,6 +37,13 @@ bool is_kept(const Reduction& reduction, const Pointer& path, std::string_view k
   return reduction.recorded().eventual && sim::contains(kept_for_eventually, key);
 }
 
+/// Whether the budget may run out among the members and values of the file. Most of those remove no action, so the load
+/// must not wait for them.
+bool may_not_finish(const Reduction& reduction) {
+  constexpr std::uint64_t runs_needed = 2'500;
+  return reduction.current().events() > reduction.budget().events() / runs_needed;
+}
+
 /// Removes every member that the failure does not need, down to the given depth.
 void remove_members(Reduction& reduction, const Pointer& path, int depth) {
   if (depth == 0 || reduction.is_over()) return;
@@ -165,6 +172,7 @@ void pass::simplify(Reduction& reduction) {
     reduction.take(with_early_end(reduction, reduction.file()));
     for (const char* list : {"faults", "workload"})
       reduction.remove_from(list, {.longest = length_of(reduction.file(), list), .backwards = true});
+    if (may_not_finish(reduction)) lower_load(reduction);
     remove_members(reduction, Pointer(), 1);
     remove_nodes(reduction);
     use_default_choices(reduction);
@@ -180,6 +188,19 @@ void pass::simplify(Reduction& reduction) {
   lower_load(reduction);
   reduction.take(with_early_end(reduction, reduction.file()));
   reduction.set_minimal(!reduction.is_over());
+}
+
+/// No run may grow, since the budget could end before it has shrunk again.
+void pass::remove_in_bulk(Reduction& reduction) {
+  reduction.return_within_input();
+  if (!reduction.has_begun()) {
+    const Json file = without_other_properties(reduction.file(), reduction.recorded().failure.claim);
+    if (!reduction.take(with_faults(file, reduction.recorded().fired)) && !reduction.begin()) return;
+  }
+  const std::size_t faults = length_of(reduction.file(), "faults");
+  reduction.remove_from("faults", {.longest = faults});
+  if (length_of(reduction.file(), "faults") < faults) keep_last_faults(reduction);
+  lower_load(reduction);
 }
 
 /// The faults that name a removed server go with it.
