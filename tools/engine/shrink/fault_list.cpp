@@ -99,14 +99,6 @@ void sort_by_start(Json& lines) {
                    [&](const Json& a, const Json& b) { return start_of_fault(a) < start_of_fault(b); });
 }
 
-Json without_other_properties(Json file, const std::string& violated) {
-  if (length_of(file, "check") == 0) return file;
-  std::erase_if(file["check"].get_ref<Json::array_t&>(), [&](const Json& item) {
-    return item.is_object() && !item.contains("property") && item.value("id", "") != violated;
-  });
-  return file;
-}
-
 Json with_faults(Json file, Json faults) {
   if (faults.empty())
     file.erase("faults");

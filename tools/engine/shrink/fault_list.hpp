@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <optional>
-#include <string>
 
 #include "sim/plan/fault_kinds.hpp"
 #include "tools/engine/shrink/recorded.hpp"
@@ -35,10 +34,6 @@ namespace orrery::tools {
 
 /// Entries without a fixed time come first.
 void sort_by_start(Json& lines);
-
-/// The file without the properties that it defines itself, except the violated one. They may name entries of `faults`,
-/// and those have no names once they are written out.
-[[nodiscard]] Json without_other_properties(Json file, const std::string& violated);
 
 /// The file with this list, or without a list if it is empty.
 [[nodiscard]] Json with_faults(Json file, Json faults);

@@ -59,7 +59,7 @@ constexpr ShrinkPass other_steps{"searching for other steps", pass::search_steps
 constexpr ShrinkPass random_walk{"trying random changes", pass::change_at_random, until_ideal, 60};
 
 constexpr std::array passes_for_simulated = std::to_array<ShrinkPass>({
-    {"moving the last faults to the start", pass::keep_last_faults, has_time_to_cut, 15},
+    {"moving the last faults to the start", pass::keep_last_faults, has_time_to_cut, 30},
     {"removing faults and load", pass::remove_in_bulk, while_costly, 50},
     original_steps,
     {"removing faults, load and options", pass::simplify, unless_steps_suffice, 50},
@@ -103,7 +103,7 @@ void run_and_offer(const ShrinkPass& each, Reduction& reduction) {
 }  // namespace
 
 std::optional<Candidate> sooner_failure(Reduction& reduction) {
-  run_pass({"cutting the quiet time", pass::cut_quiet_time, has_time_to_cut, 20}, reduction);
+  run_pass({"cutting the quiet time", pass::cut_quiet_time, has_time_to_cut, 50}, reduction);
   return reduction.has_begun() ? std::optional(reduction.current()) : std::nullopt;
 }
 

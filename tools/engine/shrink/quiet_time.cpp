@@ -168,6 +168,16 @@ std::optional<Candidate> first_failing_cut(std::span<const Json> files, const Ca
   return std::nullopt;
 }
 
+/// The file without the properties that it defines itself, except the violated one. They may name entries of `faults`,
+/// and those have no names once they are written out.
+Json without_other_properties(Json file, const std::string& violated) {
+  if (length_of(file, "check") == 0) return file;
+  std::erase_if(file["check"].get_ref<Json::array_t&>(), [&](const Json& item) {
+    return item.is_object() && !item.contains("property") && item.value("id", "") != violated;
+  });
+  return file;
+}
+
 /// The file with all of the faults, and with the last one, two, four and so on. Earlier faults stay if they last.
 std::vector<Json> with_last_faults(const Json& file, const Json& faults) {
   std::vector<Json> files{with_faults(file, faults)};

@@ -193,10 +193,7 @@ void pass::simplify(Reduction& reduction) {
 /// No run may grow, since the budget could end before it has shrunk again.
 void pass::remove_in_bulk(Reduction& reduction) {
   reduction.return_within_input();
-  if (!reduction.has_begun()) {
-    const Json file = without_other_properties(reduction.file(), reduction.recorded().failure.claim);
-    if (!reduction.take(with_faults(file, reduction.recorded().fired)) && !reduction.begin()) return;
-  }
+  if (!reduction.has_begun() && !reduction.begin()) return;
   const std::size_t faults = length_of(reduction.file(), "faults");
   reduction.remove_from("faults", {.longest = faults});
   if (length_of(reduction.file(), "faults") < faults) keep_last_faults(reduction);
