@@ -13,6 +13,7 @@
 #include "sim/scenario/binding.hpp"
 #include "sim/scenario/generate.hpp"
 #include "sim/scenario/meant.hpp"
+#include "sim/scenario/seed_shapes.hpp"
 #include "sim/scenario/settings_review.hpp"
 #include "sim/scenario/time_scale.hpp"
 #include "sim/scenario/unsuitable_settings.hpp"
@@ -92,12 +93,27 @@ sim::Plan bind_plan(const JsonValue& root, const Document& document, const std::
   return std::move(binding.plan);
 }
 
-bool generate_into(JsonValue& root, const System& system, Luck& luck, const Reader& read,
-                   std::vector<Obligation>& obligations) {
+/// What decides the choices of one binding.
+struct DocumentChoices {
+  Luck luck;
+  std::optional<std::uint64_t> seed{};  ///< whose shape the run has; nothing: its faults are as written
+};
+
+/// The key is removed when the run is shortened, so a saved run is not shaped again.
+bool has_seed_shapes(const JsonValue& root) {
+  const JsonValue* const duration = given(root, "duration");
+  return duration != nullptr && given(*duration, "faults") != nullptr;
+}
+
+/// Makes an ordinary scenario of a document whose picks are resolved. Returns false after reporting an error.
+bool complete_document(JsonValue& root, const System& system, DocumentChoices& choices, const Reader& read,
+                       std::vector<Obligation>& obligations) {
   const auto bind = [&](const JsonValue& draft, ErrorList& errors) {
-    return bind_plan(draft, {}, {}, system, luck, Reader(errors));
+    return bind_plan(draft, {}, {}, system, choices.luck, Reader(errors));
   };
-  return generate_configuration(root, system, luck, bind, read, obligations);
+  if (choices.seed && has_seed_shapes(root)) shape_seed(root, system, *choices.seed);
+  shorten_run(root);
+  return generate_configuration(root, system, choices.luck, bind, read, obligations);
 }
 
 /// An expected violation decides which properties are checked. So a saved failure is bound as if it expected its own,
@@ -118,9 +134,10 @@ bool expect_saved_violation(JsonValue& root) {
   return true;
 }
 
-/// One binding of a document, with this luck.
 Bound bind_document(const Document& document, const std::string& file, std::span<const System* const> systems,
-                    Luck luck, ErrorList& errors, const LoadOptions& options = {}, SettingsReview* review = nullptr) {
+                    DocumentChoices choices, ErrorList& errors, const LoadOptions& options = {},
+                    SettingsReview* review = nullptr) {
+  Luck& luck = choices.luck;
   Document own = document;
   const std::size_t before = errors.errors().size();
   Bound result;
@@ -128,7 +145,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
   resolve_picks(own.root, luck, errors);
   if (errors.errors().size() != before) return {};
   scale_times(own.root, read);
-  shorten_run(own.root);
+  const bool has_shapes = choices.seed && has_seed_shapes(own.root);
   const bool is_elsewhere = tell_meant_system(own.root, systems, read);
   ErrorList about_system;
   if (!is_elsewhere) result.system = find_system(own, systems, Reader(about_system));
@@ -138,7 +155,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
   } else {
     if (options.before_binding) options.before_binding(*result.system);
     std::vector<Obligation> generated;
-    if (!generate_into(own.root, *result.system, luck, read, generated)) return {};
+    if (!complete_document(own.root, *result.system, choices, read, generated)) return {};
     const bool has_saved_violation = expect_saved_violation(own.root);
     sim::Plan plan = bind_plan(own.root, own, file, *result.system, luck, read, review);
     if (has_saved_violation) {
@@ -151,19 +168,19 @@ Bound bind_document(const Document& document, const std::string& file, std::span
       sim::bind_names(result.plan.emplace(std::move(plan)));
     }
   }
-  result.varies = luck.used();
+  result.varies = luck.used() || has_shapes;
   result.alternatives = luck.most();
   return result;
 }
 
 /// The seed and luck that a document asks for, as far as they can be read: what is wrong with them is found elsewhere.
-Luck own_luck(const Document& document, std::optional<std::uint64_t> seed) {
+DocumentChoices own_choices(const Document& document, std::optional<std::uint64_t> seed) {
   const JsonValue* luck = given(document.root, "randomness");
-  if (luck != nullptr && luck->is(Kind::string) && luck->text == "quiet") return Luck::quiet();
-  if (seed) return Luck::seeded(*seed);
+  if (luck != nullptr && luck->is(Kind::string) && luck->text == "quiet") return {Luck::quiet()};
   const JsonValue* value = given(document.root, "seed");
   const auto written = value != nullptr ? value->as_integer() : std::nullopt;
-  return Luck::seeded(static_cast<std::uint64_t>(written.value_or(1)));
+  const std::uint64_t number = seed.value_or(static_cast<std::uint64_t>(written.value_or(1)));
+  return {Luck::seeded(number), number};
 }
 
 /// Binds more configurations than loading has, until every setting has had an effect in one of them.
@@ -172,7 +189,7 @@ void look_for_effects(SettingsReview& review, const std::vector<Document>& docum
   ErrorList ignored;
   for (const Document& document : documents)
     for (std::uint64_t seed = 1; seed <= seeds && !review.findings().empty(); ++seed)
-      if (!bind_document(document, loaded.file, {&loaded.system, 1}, Luck::seeded(seed), ignored, {}, &review).varies)
+      if (!bind_document(document, loaded.file, {&loaded.system, 1}, {Luck::seeded(seed)}, ignored, {}, &review).varies)
         break;
 }
 
@@ -186,9 +203,9 @@ std::vector<Scenario> load_scenarios(const std::string& file, std::string_view t
   SettingsReview settings;
   SettingsReview* const review = options.reviews_settings ? &settings : nullptr;
   for (Document& document : expand(file, text, read_file, options, errors)) {
-    Bound bound = bind_document(document, file, systems, own_luck(document, std::nullopt), errors, options, review);
+    Bound bound = bind_document(document, file, systems, own_choices(document, std::nullopt), errors, options, review);
     for (std::uint32_t i = 0; i < std::min(bound.alternatives, kMostAlternatives); ++i)
-      (void)bind_document(document, file, systems, Luck::always(i), errors, options, review);
+      (void)bind_document(document, file, systems, {Luck::always(i)}, errors, options, review);
     if (!bound.plan) continue;
     scenarios.push_back(
         {std::move(document), file, bound.system, std::move(*bound.plan), bound.varies, std::move(bound.warnings)});
@@ -215,8 +232,8 @@ sim::Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
   if (!scenario.varies) return scenario.plan;
   ErrorList errors;
   const System* const system = scenario.system;
-  Bound bound =
-      bind_document(scenario.document, scenario.file, std::span(&system, 1), own_luck(scenario.document, seed), errors);
+  Bound bound = bind_document(scenario.document, scenario.file, std::span(&system, 1),
+                              own_choices(scenario.document, seed), errors);
   errors.without_repetition().throw_if_any();
   sim::Plan& plan = bound.plan.value();
   plan.settings_without_effect.insert_range(scenario.plan.settings_without_effect);
@@ -226,13 +243,12 @@ sim::Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
 JsonValue resolved(const Scenario& scenario) {
   ErrorList errors;
   JsonValue root = scenario.document.root;
-  Luck luck = own_luck(scenario.document, std::nullopt);
-  resolve_picks(root, luck, errors);
+  DocumentChoices choices = own_choices(scenario.document, std::nullopt);
+  resolve_picks(root, choices.luck, errors);
   errors.throw_if_any();
   scale_times(root, Reader(errors));
-  shorten_run(root);
   std::vector<Obligation> generated;
-  generate_into(root, *scenario.system, luck, Reader(errors), generated);
+  complete_document(root, *scenario.system, choices, Reader(errors), generated);
   errors.throw_if_any();
   return root;
 }

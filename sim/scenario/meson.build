@@ -36,6 +36,7 @@ scenario_sources = files(
   'read_operation.cpp',
   'reader.cpp',
   'schema.cpp',
+  'seed_shapes.cpp',
   'selectors.cpp',
   'settings_review.cpp',
   'source_text.cpp',

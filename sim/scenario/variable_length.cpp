@@ -13,15 +13,6 @@
 namespace orrery::scenario {
 namespace {
 
-/// Nothing if the value is missing or is something else, such as a condition.
-std::optional<Spread> time_in(const JsonValue& object, std::string_view key) try {
-  const JsonValue* const value = given(object, key);
-  if (value == nullptr || !value->is(JsonValue::Kind::string)) return std::nullopt;
-  return sim::parse_spread(value->text, sim::Sign::none);
-} catch (const sim::ValueError&) {
-  return std::nullopt;
-}
-
 std::optional<Duration> fixed_time_in(const JsonValue& object, std::string_view key) {
   const std::optional<Spread> time = time_in(object, key);
   return time && time->is_fixed() ? std::optional(time->first()) : std::nullopt;
@@ -123,20 +114,34 @@ void add_grace(Binding& binding, Duration grace) {
 
 }  // namespace
 
+std::optional<Spread> time_in(const JsonValue& object, std::string_view key) try {
+  const JsonValue* const value = given(object, key);
+  if (value == nullptr || !value->is(JsonValue::Kind::string)) return std::nullopt;
+  return sim::parse_spread(value->text, sim::Sign::none);
+} catch (const sim::ValueError&) {
+  return std::nullopt;
+}
+
+std::optional<Duration> written_fault_period(const JsonValue& root) {
+  const JsonValue* const duration = given(root, "duration");
+  const std::optional<Duration> longest = duration == nullptr ? std::nullopt : fixed_time_in(*duration, "max");
+  if (!longest) return std::nullopt;
+  return *longest - fixed_time_in(root, "recovery").value_or(Duration(0));
+}
+
 void shorten_run(JsonValue& root) {
+  const std::optional<Duration> written = written_fault_period(root);
+  if (!written) return;
   JsonValue* const duration = root.members.value_of("duration");
-  if (duration == nullptr) return;
-  const std::optional<Duration> longest = fixed_time_in(*duration, "max");
   const std::optional<Duration> faults = fixed_time_in(*duration, "faults");
-  if (!longest || !faults || *faults == Duration(0)) return;
+  if (!faults || *faults == Duration(0)) return;
   duration->members.erase("faults");
-  const Duration written = *longest - fixed_time_in(root, "recovery").value_or(Duration(0));
   const JsonValue* const expect = given(root, "expect");
-  if (*faults >= written || (expect != nullptr && expects_results(*expect)) || has_expected_operation(root)) {
+  if (*faults >= *written || (expect != nullptr && expects_results(*expect)) || has_expected_operation(root)) {
     duration->members.erase("after_recovery");  // some states are reached only late in the recovery period
     return;
   }
-  const Compression compression{written, *faults};
+  const Compression compression{*written, *faults};
   compression.apply_to_time(*duration, "max");
   for (const std::string_view key : {"faults", "workload", "steps", "per_node"})
     if (JsonValue* const part = root.members.value_of(key)) compression.apply_within(*part);

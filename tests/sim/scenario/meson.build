@@ -30,6 +30,7 @@ simulator_tests += files(
   'quiet_test.cpp',
   'reference_test.cpp',
   'schema_text_test.cpp',
+  'seed_shapes_test.cpp',
   'statistics_test.cpp',
   'titles_test.cpp',
   'steps_test.cpp',
