@@ -134,15 +134,21 @@ class HiddenFailures(ScenarioRuns):
 
 @nightly
 class DefaultScenario(ScenarioRuns):
-    def campaign(self, bug: str, status: int) -> str:
+    def campaign(self, bug: str, status: int, seeds: str = "1..100") -> str:
         needs.file("/usr/bin/python3")
         shutil.copy(TESTS / "data/raft_library/tiny_raft.py", self.directory)
         self.call("new", "t", "--records", "raft", "--programs",
                   f"n1..n3=/usr/bin/python3 -SI tiny_raft.py {{node}} {bug} --port 6379", status=0)
-        return self.call("fuzz", "t/scenario.json", "--seeds", "1..100", "--max-failures", "1", status=status)
+        return self.call("fuzz", "t/scenario.json", "--seeds", seeds, "--max-failures", "1", status=status)
 
     def test_a_correct_library_passes(self) -> None:
         self.assertIn("passed: 100 seeds", self.campaign("none", 0))
+
+    def test_five_seeds_are_enough_for_a_pass(self) -> None:
+        self.assertIn("passed: 5 seeds", self.campaign("none", 0, "1..5"))
+
+    def test_an_entry_of_an_earlier_term_that_is_committed_by_counting_is_found(self) -> None:
+        self.assertIn("failure: raft.never_commit_previous_terms", self.campaign("old_term", 1, "1..30"))
 
     def test_a_read_without_a_quorum_is_found(self) -> None:
         self.assertIn("failure: linearizable", self.campaign("local_read", 1))

@@ -15,6 +15,8 @@ namespace {
 using trace::Json;
 
 constexpr const char* new_leader = "fact StateChanged[what==role] by leader";
+/// Faults that can keep a cluster without a leader wait until then, or many runs would never commit an entry.
+constexpr const char* after_first_commits = "4s";
 
 Json one_of_values(Json::initializer_list_t values) { return {{"pick", Json::array(values)}}; }
 
@@ -33,6 +35,7 @@ class FaultMix {
     if (is_raft_ && plan_.servers.size() > 1) add_late_messages();
     if (is_raft_ && plan_.servers.size() > 1) add_election_storms();
     if (is_raft_ && plan_.loads_store) add_raft_requests();
+    if (is_raft_ && plan_.loads_store && plan_.servers.size() > 1) add_backlog();
     if (plan_.has(ProgramNode::Role::driver))
       repeat("driver_pause", 0.3, {{"pause", "1 of drivers"}, {"for", "1s..3s"}});
     if (plan_.spares_primary) return faults_;
@@ -58,26 +61,28 @@ class FaultMix {
   void often(const char* id, double chance, int times, const Json& action) {
     add(id, chance, {{"every", "1s..3s"}, {"times", times}}, action);
   }
-  void when(const char* id, double chance, const char* condition, int times, const Json& action) {
+  void when(const char* id, double chance, const std::string& condition, int times, const Json& action) {
     add(id, chance, {{"when", condition}, {"times", times}}, action);
   }
   void once(const char* id, double chance, const Json& action) { add(id, chance, {{"at", "1s..7s"}}, action); }
+  /// This fires even in the shortest run, and in one of every five seeds, so that a few seeds have tried all of them.
+  void seldom(const char* id, const Json& action) { add(id, 0.2, {{"at", "3s..10s"}}, action); }
+  /// Raft needs calm between the faults to elect a leader and commit, and gets more faults from its roles.
+  void server_fault(const char* id, const Json& action) { is_raft_ ? seldom(id, action) : repeat(id, 0.6, action); }
 
   void add_server_faults() {
-    // Raft needs calm between the faults to elect a leader and commit, and gets more faults from its roles.
-    const double chance = is_raft_ ? 0.15 : 0.6;
-    repeat("partition", chance, {{"isolate", victim_}, {"for", "100ms..2s"}});
+    server_fault("partition", {{"isolate", victim_}, {"for", "100ms..2s"}});
     // TCP retransmits, so a reply can arrive after its timeout or after a later message. Because only some are lost, a
     // request with several steps can fail at any of them.
     if (!plan_.spares_primary)
-      repeat("replies", chance,
-             {{"drop", "Segment[kind==data,by_opener==false]"}, {"probability", 0.5}, {"for", "1s..3s"}});
-    repeat("pause", chance, {{"pause", victim_}, {"for", "100ms..2s"}});
+      server_fault("replies",
+                   {{"drop", "Segment[kind==data,by_opener==false]"}, {"probability", 0.5}, {"for", "1s..3s"}});
+    server_fault("pause", {{"pause", victim_}, {"for", "100ms..2s"}});
     if (may_crash_) {
-      repeat("kill", chance, {{"crash", victim_}, {"lose", "nothing"}, {"for", "100ms..1s"}});
-      repeat("power", chance, {{"crash", victim_}, {"for", "100ms..1s"}});
+      server_fault("kill", {{"crash", victim_}, {"lose", "nothing"}, {"for", "100ms..1s"}});
+      server_fault("power", {{"crash", victim_}, {"for", "100ms..1s"}});
     }
-    repeat("clock", chance, {{"clock_jump", victim_}, {"by", "-3s..3s"}});
+    server_fault("clock", {{"clock_jump", victim_}, {"by", "-3s..3s"}});
   }
 
   void add_client_library_faults() {
@@ -95,24 +100,26 @@ class FaultMix {
   /// Raft has to tolerate lost, late and repeated messages. Over TCP, only a reset loses any.
   void add_transport_faults() {
     if (plan_.servers.size() > 1)
-      repeat("bad_links", 0.15,
-             {{"degrade", "servers<->servers"},
-              {"loss", 0.1},
-              {"duplicate", 0.2},
-              {"latency", "tail(10ms, 1s)"},
-              {"for", "1s..3s"}});
-    repeat("reset", 0.15, {{"tcp_reset", victim_}});
+      seldom("bad_links", {{"degrade", "servers<->servers"},
+                           {"loss", 0.1},
+                           {"duplicate", 0.2},
+                           {"latency", "tail(10ms, 1s)"},
+                           {"for", "1s..3s"}});
+    seldom("reset", {{"tcp_reset", victim_}});
   }
 
   /// Messages that outlive their term. TCP makes up for a single late segment by retransmitting it, so some of these
   /// delay everything on a link.
   void add_late_messages() {
-    add("late", 0.25, Json::object(),
+    add("late", 0.25, {{"from", after_first_commits}},
         {{"delay", "servers<->servers"},
          {"probability", one_of_values({0.1, 0.3, 0.5, 0.9})},
          {"by", one_of_values({"0ms..300ms", "0ms..1500ms"})}});
     when("late_votes", 0.2, "fact StateChanged by candidate", 5,
-         {{"delay", "servers->trigger"}, {"by", "500ms..1500ms"}, {"for", "100ms..700ms"}});
+         {{"from", after_first_commits},
+          {"delay", "servers->trigger"},
+          {"by", "500ms..1500ms"},
+          {"for", "100ms..700ms"}});
     often("late_replies", 0.15, 5,
           {{"hold", one_of_values({"servers->leader", "leader->servers", "leader->1 of servers & !leader"})},
            {"for", "500ms..2s"}});
@@ -122,13 +129,14 @@ class FaultMix {
   /// heard of it, or a voter that has just restarted.
   void add_election_storms() {
     when("depose", 0.4, new_leader, 20,
-         {{"after", one_of_values({"0ms..10ms", "0ms..300ms", "100ms..1s"})},
+         {{"from", after_first_commits},
+          {"after", one_of_values({"0ms..10ms", "0ms..300ms", "100ms..1s"})},
           {"cut", one_of_values({"trigger<->servers", "trigger<->servers", "servers->trigger"})},
           {"for", "600ms..1500ms"}});
     when("depose_at_snapshot", 0.15, "fact StateChanged[what==snapshot] by follower", 3,
          {{"cut", "leader<->servers"}, {"for", "600ms..1500ms"}});
     when("depose_at_candidate", 0.25, "fact StateChanged[what==role] by candidate", 5,
-         {{"cut", "leader<->servers"}, {"for", "300ms..1500ms"}});
+         {{"from", after_first_commits}, {"cut", "leader<->servers"}, {"for", "300ms..1500ms"}});
     if (may_crash_)
       when("forget_vote", 0.15, "fact StateChanged[what==vote] by follower", 5,
            {{"after", "0ms..5ms"}, {"crash", "trigger"}, {"for", "10ms..100ms"}});
@@ -141,20 +149,40 @@ class FaultMix {
     const auto request = [](const char* operation) {
       return Json{{"op", operation}, {"client", "admin"}, {"to", "leader"}, {"timeout", "200ms"}};
     };
-    when("stale_read", 0.9, "fact RaftRecord by leader and count(leader) > 1", 20,
-         {{"after", "0ms..300ms"},
+    // A read at a deposed leader is stale only after a write at the new one, which the other clients have yet to find.
+    when("fresh_write", 0.8, new_leader, 10,
+         {{"from", after_first_commits},
+          {"op", "put k0 1000000"},
+          {"client", "writer3"},
+          {"to", "leader"},
+          {"timeout", "200ms"}});
+    // A read right after an election is stale if the new leader does not know yet what is committed.
+    when("stale_read", 0.9, fmt::format("fact RaftRecord by leader and count(leader) > 1 or {}", new_leader), 20,
+         {{"after", one_of_values({"0ms..50ms", "0ms..300ms"})},
           {"op", "get k0"},
           {"client", "reader3"},
           {"to", "1 of leader"},
           {"timeout", one_of_values({"200ms", "2s"})}});
     add("transfer", 0.25, {{"every", "300ms..2s"}, {"times", 10}}, request("put transfer 1"));
-    add("members", 0.25, {{"every", "100ms..1500ms"}, {"times", 10}}, request("put members 1"));
+    add("members", 0.4, {{"every", "100ms..1500ms"}, {"times", 10}}, request("put members 1"));
     when("members_at_election", 0.1, new_leader, 5, request("put members 1"));
+  }
+
+  /// Figure 8 of the Raft paper needs a new leader with more uncommitted entries than fit into one message. So the
+  /// leader loses its quorum under steady writes. The followers return one by one, and the first can only reelect it.
+  void add_backlog() {
+    add("backlog", 0.4, {{"every", "50ms"}, {"times", 100}},
+        {{"op", "put k1 1"}, {"client", "writer4"}, {"to", "leader"}, {"timeout", "30ms"}});
+    when("quorum_loss", 0.8, "fact RaftRecord by leader and fault backlog started", 1,
+         {{"after", "100ms..500ms"},
+          {"isolate", "majority of servers & !leader"},
+          {"stagger", "700ms..1s"},
+          {"for", "1600ms..2s"}});
   }
 
   /// Clients still reach a partitioned leader, so it appends entries that the next leader has to overwrite.
   void add_leader_faults() {
-    often("leader_partition", is_raft_ ? 0.4 : 0.5, 5, {{"cut", "leader<->servers"}, {"for", "500ms..3s"}});
+    often("leader_partition", 0.5, 5, {{"cut", "leader<->servers"}, {"for", "500ms..3s"}});
     often("leader_links", is_raft_ ? 0.2 : 0.3, 5,
           {{"cut", one_of_values({"leader->servers", "servers->leader", "leader<->1 of servers & !leader"})},
            {"for", "500ms..3s"}});
@@ -164,7 +192,8 @@ class FaultMix {
   void add_restart_of_all() {
     // Only Raft promises to survive a power failure of all servers. Others may rely on replication instead of fsync.
     const Json lose = is_raft_ ? one_of_values({"nothing", "unsynced"}) : Json("nothing");
-    add("restart_all", 0.15, {{"at", "3s..10s"}}, {{"crash", "servers"}, {"lose", lose}, {"for", "100ms..1s"}});
+    add("restart_all", plan_.has_short_runs() ? 0.2 : 0.15, {{"at", "3s..10s"}},
+        {{"crash", "servers"}, {"lose", lose}, {"for", "100ms..1s"}});
   }
 
   /// The length of the lease is not known, so each seed aims at one order of magnitude.

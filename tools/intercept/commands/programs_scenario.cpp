@@ -120,12 +120,12 @@ Json raft_workloads(const ProgramsPlan& plan, std::uint32_t start) {
   const auto after = [start](std::uint32_t more) { return fmt::format("{}s", start + more); };
   Json all = scenario::parse_json(R"([
     {"id": "load", "kind": "kv", "clients": 3, "think": "300ms", "keys": 1},
-    {"id": "writers", "chance": 0.6, "kind": "kv", "clients": ["writer1", "writer2"],
+    {"id": "writers", "chance": 0.4, "kind": "kv", "clients": ["writer1", "writer2"],
      "think": {"pick": ["100ms", "400ms"]}, "mix": {"put": 1}, "timeout": {"pick": ["50ms", "50ms", "500ms"]},
      "keys": 1},
-    {"id": "readers", "chance": 0.3, "kind": "kv", "clients": ["reader1", "reader2"],
+    {"id": "readers", "chance": 0.4, "kind": "kv", "clients": ["reader1", "reader2"],
      "think": "150ms", "mix": {"get": 1}, "timeout": {"pick": ["300ms", "500ms"]}, "keys": 1},
-    {"id": "bursts", "chance": 0.2, "kind": "kv", "clients": 10, "think": "1s", "mix": {"put": 1},
+    {"id": "bursts", "chance": 0.4, "kind": "kv", "clients": 10, "think": "1s", "mix": {"put": 1},
      "timeout": "500ms", "keys": 4}])");
   for (Json& each : all) {
     each["from"] = after(0);
