@@ -49,7 +49,7 @@ class ExpectationBinder {
     if (into_.kind == sim::Expectation::Kind::violates)
       leave_out_early_claims();
     else if (!plan_.mutants.empty())
-      leave_out_reference();
+      leave_out_rules();
   }
 
  private:
@@ -59,16 +59,20 @@ class ExpectationBinder {
       if (claim.early && !sim::contains(into_.violates, claim.name)) leave_out(claim.name);
   }
 
-  /// Likewise where each mutant is listed for a harm, unless `check` asks for the rules.
-  void leave_out_reference() {
+  /// Likewise for the bundles that check single steps, from the strictest to the first that a mutant is listed for.
+  /// `check` can ask for them by name.
+  void leave_out_rules() {
     const System& system = binding_.system;
-    const auto rules = std::ranges::find(system.bundles, reference_bundle({}).name, &BundleSpec::name);
-    if (rules == system.bundles.end() || sim::contains(binding_.asked_for, rules->name)) return;
-    for (const MutantSpec& mutant : system.mutants)
-      if (sim::contains(plan_.mutants, mutant.name) && sim::contains(rules->claims, mutant.breaks)) return;
-    for (const Binding::KnownClaim& claim : binding_.claims)
-      if (sim::contains(rules->claims, claim.name) && !sim::contains(binding_.asked_for, claim.name))
-        leave_out(claim.name);
+    for (const std::string_view name : {"reference", "protocol"}) {
+      const auto rules = std::ranges::find(system.bundles, name, &BundleSpec::name);
+      if (rules == system.bundles.end()) continue;
+      for (const MutantSpec& mutant : system.mutants)
+        if (sim::contains(plan_.mutants, mutant.name) && sim::contains(rules->claims, mutant.breaks)) return;
+      if (sim::contains(binding_.asked_for, rules->name)) continue;
+      for (const Binding::KnownClaim& claim : binding_.claims)
+        if (sim::contains(rules->claims, claim.name) && !sim::contains(binding_.asked_for, claim.name))
+          leave_out(claim.name);
+    }
   }
 
   void leave_out(const std::string& claim) {

@@ -51,6 +51,18 @@ inline bool falls(const Plans& plans, const std::string& mutant, const std::stri
   });
 }
 
+/// Whether a seed of the swarm violates this invariant first, with the group `protocol` and without the reference
+/// model.
+inline bool finds_by_protocol(const std::string& path, const std::string& mutant, const std::string& invariant) {
+  scenario::LoadOptions options;
+  options.mutants = {mutant};
+  options.set = {{"check+", R"(["!reference", "protocol"])"}};
+  const auto loaded = scenario::load_scenarios(path, *swarm::text_of(path), catalog(), swarm::text_of, options).at(0);
+  return pins::find_seed(path + " " + mutant + " " + invariant, 200, [&](std::uint64_t seed) {
+    return swarm::violates(scenario::plan_of(loaded, seed), seed, invariant);
+  });
+}
+
 /// Each mutant violates its declared rule, as does each of `causes` (mutant and rule), and every rule is covered.
 inline void all_fall(const Plans& plans, std::span<const MutantSpec> mutants, std::span<const ClaimInfo> infos,
                      std::map<std::string, std::string> causes) {
