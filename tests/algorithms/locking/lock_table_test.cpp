@@ -190,6 +190,18 @@ TEST_CASE("a deadlock is found when it would close, whoever is in it, and its fi
   CHECK(story.holders("C") == Clients{2});
 }
 
+TEST_CASE("a deadlock is found behind an earlier waiter, which is no part of the cycle") {
+  Story story;
+  story.table.settings.deadlock_detection = true;
+  story.open(3);
+  story.take(1, "A");
+  story.take(2, "B");
+  CHECK(story.take(3, "A").empty());
+  CHECK(story.take(2, "A").empty());
+  CHECK(waits_for(story.table, Story::session(2)) == std::vector{Story::session(1)});
+  CHECK(denial(story.take(1, "B")) == Denial::deadlock);
+}
+
 TEST_CASE("without detection the cycle stands, and can be seen") {
   Story story;
   story.open(2);

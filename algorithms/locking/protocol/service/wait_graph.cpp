@@ -13,11 +13,8 @@ std::vector<kv::SessionId> waits_for(const LockTable& table, kv::SessionId sessi
   for (const std::string& key : own->locks) {
     const LockRecord* lock = table.locks.find(key);
     if (lock == nullptr) continue;
-    const auto self = std::find_if(lock->queue.begin(), lock->queue.end(),
-                                   [&](const LockWaiter& waiter) { return waiter.session == session; });
-    if (self == lock->queue.end()) continue;
+    if (!std::ranges::contains(lock->queue, session, &LockWaiter::session)) continue;
     for (const LockHolder& holder : lock->holders) others.push_back(holder.session);
-    for (auto before = lock->queue.begin(); before != self; ++before) others.push_back(before->session);
   }
   std::sort(others.begin(), others.end());
   others.erase(std::unique(others.begin(), others.end()), others.end());

@@ -8,8 +8,10 @@
 
 namespace orrery::locking {
 
-/// Whom this session waits for: holders of what it waits for, and those before it in the queue, whose turn comes first.
-/// Sorted, each once.
+/// The holders of the lock that this session waits for. Sorted, each once.
+///
+/// It also waits for those before it in the queue, but no cycle needs these edges. A session has one request at a time,
+/// so an earlier waiter waits only in this queue, and every path through it leads on to one of the same holders.
 [[nodiscard]] std::vector<kv::SessionId> waits_for(const LockTable& table, kv::SessionId session);
 
 /// The sessions of a cycle that begins with `from`, each waiting for the next and the last for the first; nothing if
