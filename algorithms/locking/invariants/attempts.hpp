@@ -1,4 +1,4 @@
-// Redlock's step 5, as an invariant: a client whose attempt fails releases the lock at every server that it asked.
+// Redlock's step 5, for all leases: a client whose attempt fails releases the lock at every server that it asked.
 #pragma once
 
 #include <algorithm>
@@ -25,6 +25,12 @@ class AttemptChecker {
     if (attempt == nullptr) attempt = &attempts_.emplace_back(OpenAttempt{take.owner, take.lock, {}, {}});
     attempt->asked.push_back(server);
   }
+  /// A replica that sends the client elsewhere has granted nothing.
+  void on_reply(const LockStep& step, const LeaseReply& reply) {
+    if (reply.status != LeaseStatus::elsewhere) return;
+    if (OpenAttempt* attempt = find(step.node)) std::erase(attempt->asked, step.from);
+  }
+
   void on_free(NodeId server, const Free& free) {
     for (OpenAttempt& attempt : attempts_)
       if (attempt.owner == free.owner && attempt.lock == free.lock) attempt.released.push_back(server);

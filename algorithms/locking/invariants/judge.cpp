@@ -95,6 +95,7 @@ void LockJudge::judge(const Step& seen, Verdicts& verdicts) {
   if (step.message != nullptr) checkers.leases.arrive(step);
   if (step.received<Write>() != nullptr) checkers.writes.on_write(step);
 
+  if (const auto* reply = step.received<LeaseReply>()) checkers.attempts.on_reply(step, *reply);
   checkers.progress.before_step(step.now);
   const std::string awaited = checkers.progress.awaited_lock(step.world);
   bool taken = false;
@@ -125,10 +126,10 @@ void LockJudge::on_send(const LockStep& step, const Send& send) {
                      CitedKey{extension->lock});
       });
   } else if (const auto* extend = send.message.as<Extend>()) {
-    checkers.beliefs.on_request(step, extend->round, extend->owner, extend->lease, true);
+    checkers.beliefs.on_extend(step, *extend);
   } else if (const auto* take = send.message.as<SetNx>()) {
-    checkers.beliefs.on_request(step, take->round, take->owner, take->lease, false);
-    if (config_->independent) checkers.attempts.on_take(step, send.to, *take);
+    checkers.beliefs.on_take(step, *take);
+    checkers.attempts.on_take(step, send.to, *take);
   } else if (const auto* free = send.message.as<Free>()) {
     checkers.attempts.on_free(send.to, *free);
   }

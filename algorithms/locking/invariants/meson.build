@@ -14,5 +14,9 @@ locking_sources += files(
   'service/requests.cpp',
   'service/session_claims.cpp',
   'service/table_judge.cpp',
+  'steps/clients.cpp',
+  'steps/lease_servers.cpp',
+  'steps/step_claims.cpp',
+  'work.cpp',
   'writes.cpp',
 )

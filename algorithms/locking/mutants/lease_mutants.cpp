@@ -111,6 +111,22 @@ const std::vector<Row>& lease_rows() {
        {"lock.grants_look_expired",
         "a client times its lease with the wrong clock, and discards every grant as expired", "lock.free_lock_acquired",
         "invented for Orrery, not taken from a bug report"}},
+      {Mutant::no_unlock_all,
+       "LeaseClientRules::servers_to_unlock",
+       {"lock.no_unlock", "a client that gets no reply in time does not release the lock that it may have been granted",
+        "lock.unlocks_all", "Redis's guide to distributed locks requires unlocking after a failed attempt"}},
+      {Mutant::rounds_start_anew,
+       "LeaseClientRules::rounds_at_boot",
+       {"lock.rounds_start_anew", "a restarted client numbers its requests from 1 again", "lock.requests_distinct",
+        "invented for Orrery, not taken from a bug report"}},
+      {Mutant::retries_at_once,
+       "LeaseClientRules::time_to_retry",
+       {"lock.retries_at_once", "a client that is refused a lock tries again without waiting", "lock.bounded_messages",
+        "Redis's guide to distributed locks requires a random delay before a retry"}},
+      {Mutant::fences_own_token,
+       "StorageRules::is_stale",
+       {"lock.fences_own_token", "the storage also rejects the newest token, so a holder can write only once",
+        "lock.fenced_only_if_stale", "invented for Orrery, not taken from a bug report"}},
   };
   return rows;
 }
@@ -174,6 +190,10 @@ const std::vector<Row>& redlock_rows() {
        "LeaseClientRules::end_after_renewal",
        {"lock.redlock_renewal_not_counted", "a client renews its lease but does not update its own expiry time",
         "lock.not_given_up_early", "invented for Orrery, not taken from a bug report"}},
+      {Mutant::retries_at_once,
+       "LeaseClientRules::time_to_retry",
+       {"lock.redlock_retries_at_once", "a client that is refused a lock tries again without waiting",
+        "lock.bounded_messages", "Redis's guide to distributed locks requires a random delay before a retry"}},
   };
   return rows;
 }

@@ -34,6 +34,9 @@ enum class Mutant : std::uint8_t {
   writes_unchecked,
   renewal_postponed,
   grants_look_expired,
+  rounds_start_anew,
+  retries_at_once,
+  fences_own_token,
 };
 
 /// Of the kind `lease-lock` and of the kind `redlock`: in the order of the bits of SystemSetup::mutants.

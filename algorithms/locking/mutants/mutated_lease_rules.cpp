@@ -48,6 +48,12 @@ class MutatedLeaseRules final : public LeaseRules {
     if (on(Mutant::quorum_of_half)) return std::max(static_cast<std::uint32_t>(config.servers.size()) / 2, 1U);
     return LeaseRules::quorum(config);
   }
+  std::uint64_t rounds_at_boot(std::uint64_t boot) const override {
+    return on(Mutant::rounds_start_anew) ? 0 : LeaseRules::rounds_at_boot(boot);
+  }
+  Duration time_to_retry(const LeaseOptions& options, Duration jitter) const override {
+    return on(Mutant::retries_at_once) ? Duration(0) : LeaseRules::time_to_retry(options, jitter);
+  }
   bool is_reply_to(const Round& round, const LeaseReply& reply) const override {
     return on(Mutant::takes_any_answer) || LeaseRules::is_reply_to(round, reply);
   }
@@ -86,6 +92,7 @@ class MutatedLeaseRules final : public LeaseRules {
   }
 
   bool is_stale(Token written, Token newest) const override {
+    if (on(Mutant::fences_own_token)) return written <= newest;
     return !on(Mutant::fence_not_checked) && LeaseRules::is_stale(written, newest);
   }
   Token token_to_persist(Token newest) const override {

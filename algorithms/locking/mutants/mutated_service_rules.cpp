@@ -54,6 +54,13 @@ class MutatedServiceRules final : public ServiceRules {
     return on(LockMutant::waits_in_vain) || on(LockMutant::no_session_check) ||
            ServiceRules::may_wait_in_session(state);
   }
+  bool must_renew_at_once(const LockClientState& state, bool is_reply_outdated) const override {
+    return (on(LockMutant::renews_without_pause) && !state.jeopardy) ||
+           ServiceRules::must_renew_at_once(state, is_reply_outdated);
+  }
+  void abandon_session(LockClient& client, Context& context) const override {
+    if (!on(LockMutant::timeout_keeps_session)) ServiceRules::abandon_session(client, context);
+  }
   bool may_accept_lock(const LockClientState& state) const override {
     return on(LockMutant::no_session_check) || ServiceRules::may_accept_lock(state);
   }
@@ -166,6 +173,9 @@ class MutatedKeyTableRules final : public KeyTableRules {
   }
   bool is_free(const ParentKey& parent) const override {
     return on(KeyMutant::owner_lost) ? parent.delay == 0 : KeyTableRules::is_free(parent);
+  }
+  bool may_disown(const ParentKey& parent, kv::SessionId asker) const override {
+    return on(KeyMutant::disowns_anybodys) || KeyTableRules::may_disown(parent, asker);
   }
   bool must_wait_for(const ParentKey* parent, Token key) const override {
     return on(KeyMutant::awaits_the_gone) || KeyTableRules::must_wait_for(parent, key);

@@ -239,6 +239,23 @@ const std::vector<LockRow>& lock_rows(LockService service) {
          {"lock.keepalive_follows_retries",
           "a client sends keepalives to whichever server its waiting request is trying, and may drop their redirects",
           "lock.holder_keeps_lock", "a bug that Orrery's own client had"}});
+    if (which == LockService::table)
+      rows.push_back(
+          {on(LockMutant::renews_without_pause),
+           "LockClientRules::must_renew_at_once",
+           {"lock.renews_without_pause", "a client sends the next keepalive as soon as the last one is answered",
+            "lock.bounded_messages", "invented for Orrery, not taken from a bug report"}});
+    rows.push_back(
+        {on(LockMutant::timeout_keeps_session),
+         "LockClientRules::abandon_session",
+         {"lock.timeout_keeps_session",
+          "a client whose release or withdrawal times out keeps renewing its session, and with it the lock",
+          "lock.no_forgotten_place", "compare CURATOR-678: an orphaned node that blocks all other clients"}});
+    if (which == LockService::keys)
+      rows.push_back({on(KeyMutant::disowns_anybodys),
+                      "KeyTableRules::may_disown",
+                      {"lock.disowns_anybodys", "a release frees a key without checking which session owns it",
+                       "lock.release_frees_own", "invented for Orrery, not taken from a bug report"}});
     return rows;
   };
   static const std::vector<LockRow> of_table = with_common(LockService::table, table_rows());

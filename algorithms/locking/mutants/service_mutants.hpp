@@ -25,6 +25,8 @@ enum class LockMutant : std::uint8_t {
   delay_cut_short,
   notes_whole_time,
   keepalive_follows_retries,
+  renews_without_pause,
+  timeout_keeps_session,
 };
 enum class TableMutant : std::uint8_t {
   wakes_everybody,
@@ -40,7 +42,14 @@ enum class TableMutant : std::uint8_t {
   grants_in_silence,
   expires_the_renewed,
 };
-enum class KeyMutant : std::uint8_t { orphans_stay, sequence_as_token, owner_lost, delay_forgotten, awaits_the_gone };
+enum class KeyMutant : std::uint8_t {
+  orphans_stay,
+  sequence_as_token,
+  owner_lost,
+  delay_forgotten,
+  awaits_the_gone,
+  disowns_anybodys
+};
 enum class RecipeMutant : std::uint8_t {
   makes_anew,
   takes_old_keys,

@@ -6,6 +6,8 @@
 
 #include "algorithms/locking/commands.hpp"
 #include "algorithms/locking/invariants/claims.hpp"
+#include "algorithms/locking/invariants/steps/step_claims.hpp"
+#include "algorithms/locking/invariants/work.hpp"
 #include "algorithms/locking/mutants/lease_mutants.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
 #include "algorithms/locking/protocol/lease/lease_client.hpp"
@@ -49,17 +51,61 @@ bool is_holder(const WorldView& world, NodeId node, const RoleOf& of) {
   return independent ? agree * 2 > servers : agree > 0;
 }
 
-constexpr std::array lease_claims{Claim::server_exclusion,   Claim::belief_exclusion,  Claim::resource_never_goes_back,
-                                  Claim::tokens_grow,        Claim::release_frees_own, Claim::never_resurrected,
-                                  Claim::not_given_up_early, Claim::progress,          Claim::waited,
-                                  Claim::hold_lost,          Claim::write_fenced,      Claim::lease_expired,
-                                  Claim::holder_keeps_lock,  Claim::free_lock_acquired};
+constexpr std::array lease_claims{Claim::server_exclusion,
+                                  Claim::belief_exclusion,
+                                  Claim::resource_never_goes_back,
+                                  Claim::tokens_grow,
+                                  Claim::release_frees_own,
+                                  Claim::never_resurrected,
+                                  Claim::not_given_up_early,
+                                  Claim::unlocks_all,
+                                  Claim::progress,
+                                  Claim::waited,
+                                  Claim::hold_lost,
+                                  Claim::write_fenced,
+                                  Claim::lease_expired,
+                                  Claim::holder_keeps_lock,
+                                  Claim::free_lock_acquired};
 constexpr std::array redlock_claims{Claim::belief_exclusion,   Claim::resource_never_goes_back,
                                     Claim::release_frees_own,  Claim::never_resurrected,
                                     Claim::not_given_up_early, Claim::unlocks_all,
                                     Claim::progress,           Claim::waited,
                                     Claim::hold_lost,          Claim::lease_expired,
                                     Claim::holder_keeps_lock,  Claim::free_lock_acquired};
+
+/// Redlock has no tokens, so the last does not apply to it.
+std::span<const StepClaim> lease_step_claims(bool independent) {
+  using enum StepClaim;
+  static constexpr std::array all{confirmed_by_quorum,  used_while_held, requests_distinct,
+                                  acknowledged_is_kept, lease_kept,      fenced_only_if_stale};
+  return std::span<const StepClaim>(all).first(all.size() - (independent ? 1 : 0));
+}
+
+/// By the options, and not by the client's rule, which may be the bug.
+std::uint32_t quorum_to_check(const LeaseConfig& config) {
+  if (!config.independent) return 1;
+  return config.options.quorum != 0 ? config.options.quorum : static_cast<std::uint32_t>(config.servers.size() / 2 + 1);
+}
+
+std::vector<StepSettings> lease_step_settings(const NodeConfigs<LeaseConfig>& configs, const SystemSetup& setup) {
+  const bool has_steady_clocks = highest(configs, &LeaseOptions::expiry_clock) == ExpiryClock::monotonic;
+  std::vector<StepSettings> nodes;
+  for (const auto& config : configs) {
+    const LeaseOptions& own = config->options;
+    nodes.push_back({.role = StepSettings::Role::client,
+                     .valid = own.lease - share_of(own.lease, own.drift_factor) - own.drift_margin,
+                     .quorum = quorum_to_check(*config),
+                     .checks_before_write = own.check_before_write,
+                     .is_independent = config->independent,
+                     .is_alone = config->independent || config->servers.size() == 1,
+                     .is_persistent = own.persistence == Persistence::always,
+                     .has_steady_clocks = has_steady_clocks,
+                     .acks = own.acks});
+  }
+  for (const NodeId server : setup.servers) nodes[server.value].role = StepSettings::Role::lease_server;
+  nodes[configs.front()->storage.value].role = StepSettings::Role::storage;
+  return nodes;
+}
 
 NodeConfigs<LeaseConfig> lease_configs(const SystemSetup& setup, bool independent) {
   const auto specs = independent ? redlock_option_specs() : lease_option_specs();
@@ -99,7 +145,7 @@ Parts bind(const SystemSetup& setup) {
   const auto claims = independent ? std::span<const Claim>(redlock_claims) : std::span<const Claim>(lease_claims);
   checked->claims.assign(claims.begin(), claims.end());
   checked->independent = independent;
-  checked->quorum = configs->front()->rules->quorum(*configs->front());
+  checked->quorum = quorum_to_check(*configs->front());
   checked->drift = highest(*configs, drift_of);
   checked->servers = setup.servers;
   const std::int64_t needed = independent ? checked->quorum : 1 + highest(*configs, &LeaseOptions::acks);
@@ -121,10 +167,14 @@ Parts bind(const SystemSetup& setup) {
     const LeaseConfig& own = *configs->at(node.value);
     return std::make_unique<Storage>(!independent && own.options.fencing, own.rules);
   };
-  parts.judges = [configs, checked] {
+  parts.judges = [configs, checked,
+                  steps = std::make_shared<const std::vector<StepSettings>>(lease_step_settings(*configs, setup)),
+                  budget = lease_budget(*configs, setup.clients.size())] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(checked));
     judges.push_back(make_lease_reference_judge(configs));
+    judges.push_back(make_step_checker(lease_step_claims(independent), steps));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   return parts;
@@ -216,7 +266,9 @@ System make_common() {
   system.main_claims = {"lock.belief_exclusion", "lock.progress"};
   system.main_measures = main_lock_measures();
   system.bundles = {bundle_of("lock", lease_claims)};
+  const BundleSpec steps = add_step_claims(system, lease_step_claims(false));
   add_rules(system, lease_rules(false));
+  system.bundles.push_back(steps);
   system.mutants = lease_mutant_specs();
   system.default_nodes = 1;
   system.space = lease_space(false);
@@ -249,7 +301,9 @@ System make_common() {
   system.main_claims = {"lock.belief_exclusion", "lock.progress"};
   system.main_measures = main_lock_measures();
   system.bundles = {std::move(without_resource), std::move(all)};
+  const BundleSpec steps = add_step_claims(system, lease_step_claims(true));
   add_rules(system, lease_rules(true));
+  system.bundles.push_back(steps);
   system.mutants = redlock_mutant_specs();
   system.default_nodes = 5;
   system.space = lease_space(true);

@@ -12,6 +12,8 @@
 #include "algorithms/locking/invariants/claims.hpp"
 #include "algorithms/locking/invariants/service/lock_claims.hpp"
 #include "algorithms/locking/invariants/service/session_claims.hpp"
+#include "algorithms/locking/invariants/steps/step_claims.hpp"
+#include "algorithms/locking/invariants/work.hpp"
 #include "algorithms/locking/mutants/service_mutants.hpp"
 #include "algorithms/locking/protocol/facts.hpp"
 #include "algorithms/locking/protocol/records.hpp"
@@ -71,15 +73,22 @@ bool is_lock_holder(const WorldView& world, NodeId node, const RoleOf& of) {
 constexpr std::array client_claims{
     Claim::belief_exclusion, Claim::resource_never_goes_back, Claim::progress,          Claim::hold_lost,
     Claim::write_fenced,     Claim::holder_keeps_lock,        Claim::free_lock_acquired};
-constexpr std::array table_claims{
-    TableClaim::server_exclusion, TableClaim::permits,    TableClaim::tokens_grow,    TableClaim::release_frees_own,
-    TableClaim::only_the_living,  TableClaim::fifo,       TableClaim::no_herd,        TableClaim::no_lost_wakeup,
-    TableClaim::reentrancy,       TableClaim::lock_delay, TableClaim::no_deadlock,    TableClaim::taken_in_turn,
-    TableClaim::released,         TableClaim::queued,     TableClaim::session_expired};
-constexpr std::array key_claims{TableClaim::server_exclusion, TableClaim::tokens_grow,    TableClaim::only_the_living,
-                                TableClaim::no_herd,          TableClaim::lock_delay,     TableClaim::taken_in_turn,
-                                TableClaim::released,         TableClaim::no_orphan,      TableClaim::barrier,
-                                TableClaim::queued,           TableClaim::session_expired};
+constexpr std::array table_claims{TableClaim::server_exclusion, TableClaim::permits,
+                                  TableClaim::tokens_grow,      TableClaim::release_frees_own,
+                                  TableClaim::only_the_living,  TableClaim::fifo,
+                                  TableClaim::no_herd,          TableClaim::no_lost_wakeup,
+                                  TableClaim::reentrancy,       TableClaim::lock_delay,
+                                  TableClaim::no_deadlock,      TableClaim::taken_in_turn,
+                                  TableClaim::released,         TableClaim::no_forgotten_place,
+                                  TableClaim::queued,           TableClaim::session_expired};
+constexpr std::array key_claims{
+    TableClaim::server_exclusion, TableClaim::tokens_grow, TableClaim::release_frees_own,  TableClaim::only_the_living,
+    TableClaim::no_herd,          TableClaim::lock_delay,  TableClaim::taken_in_turn,      TableClaim::released,
+    TableClaim::no_orphan,        TableClaim::barrier,     TableClaim::no_forgotten_place, TableClaim::queued,
+    TableClaim::session_expired};
+constexpr std::array service_step_claims{StepClaim::confirmed_by_quorum, StepClaim::used_while_held,
+                                         StepClaim::requests_distinct, StepClaim::acknowledged_is_kept,
+                                         StepClaim::fenced_only_if_stale};
 /// Where keys stand in an order, that order means that a lock has one holder: there is nothing to judge. It knows no
 /// lock-delay.
 constexpr std::array not_of_order{TableClaim::server_exclusion, TableClaim::lock_delay};
@@ -139,6 +148,18 @@ DeadlineTerms service_recovery_terms(const NodeConfigs<LockConfig>& configs, con
   return terms;
 }
 
+std::vector<StepSettings> service_step_settings(const NodeConfigs<LockConfig>& configs, const SystemSetup& setup) {
+  std::vector<StepSettings> nodes(configs.size());
+  for (const NodeId client : setup.clients) {
+    const LockOptions& own = configs[client.value]->options;
+    nodes[client.value] = {.role = StepSettings::Role::client,
+                           .valid = own.ttl - share_of(own.ttl, own.drift_factor),
+                           .checks_before_write = own.check_before_write};
+  }
+  nodes[configs.front()->storage.value].role = StepSettings::Role::storage;
+  return nodes;
+}
+
 Parts bind_service(LockService service, const SystemSetup& setup) {
   if (setup.servers.empty() || setup.servers.size() > raft::ServerSet::size_max)
     throw OptionError("nodes", "expected 1 to 64 servers");
@@ -174,7 +195,9 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
     return std::make_unique<Storage>(configs->at(node.value)->options.fencing, configs->front()->rules);
   };
   parts.judges = [configs, service, raft = raft::combined_config(servers),
-                  judge = std::shared_ptr<const JudgeConfig>(judged)] {
+                  judge = std::shared_ptr<const JudgeConfig>(judged),
+                  steps = std::make_shared<const std::vector<StepSettings>>(service_step_settings(*configs, setup)),
+                  budget = service_budget(*configs, service, setup.clients.size())] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(
         make_table_judge(configs->front(), claims_of(service), unjudged_of(service, configs->front()->options)));
@@ -182,6 +205,8 @@ Parts bind_service(LockService service, const SystemSetup& setup) {
     judges.push_back(make_session_judge(configs));
     judges.push_back(raft::make_judge(raft));
     judges.push_back(make_service_reference_judge(configs, service));
+    judges.push_back(make_step_checker(service_step_claims, steps));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   return parts;
@@ -350,7 +375,10 @@ constexpr std::uint32_t apart_from_raft = 100;
   system.outage_texts = {{"lock.progress", "no client acquired a lock", raft::voters_left}};
   system.main_measures = main_lock_measures();
   system.bundles = {std::move(bundle)};
+  BundleSpec steps = add_step_claims(system, service_step_claims);
+  steps.claims.emplace_back(lock_claim_infos()[static_cast<std::size_t>(TableClaim::no_forgotten_place)].name);
   add_rules(system, service_rules(service));
+  system.bundles.push_back(std::move(steps));
   system.bundles.push_back(bundle_of("raft", raft::claim_infos()));
   system.mutants = lock_mutant_specs(service);
   system.operations = operations();

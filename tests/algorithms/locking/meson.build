@@ -17,5 +17,6 @@ algorithm_tests += files(
   'rules_test.cpp',
   'session_claims_test.cpp',
   'session_lock_test.cpp',
+  'steps_test.cpp',
 )
 test('false alarms of locks', python, args: [files('false_alarms_test.py'), orrery], suite: 'unit', timeout: 120)

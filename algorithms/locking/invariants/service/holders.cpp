@@ -53,6 +53,13 @@ const HolderChecker::Holder* HolderChecker::find_holder(const std::string& key, 
   return own == nullptr ? nullptr : of_session(own->holders, session);
 }
 
+std::uint64_t HolderChecker::places_of(const std::string& key, kv::SessionId session) const {
+  const Lock* own = find_value(in_use_, key);
+  if (own == nullptr) return 0;
+  const Holder* holder = of_session(own->holders, session);
+  return (holder == nullptr ? 0 : holder->count) + (of_session(own->queue, session) == nullptr ? 0 : 1);
+}
+
 void HolderChecker::on_granted(const TableStep& step, const LockGranted& fact) {
   Lock& own = lock(fact.lock);
   Holder* again = of_session(own.holders, fact.session);
@@ -93,10 +100,23 @@ void HolderChecker::on_queued(const TableStep& step, const LockQueued& fact) {
   lock(fact.lock).queue.push_back({fact.session, fact.mode, fact.place});
   step.reach(TableClaim::queued, true);
   if (options_->deadlock_detection || step.claims.is_named(step.verdicts, TableClaim::no_deadlock))
-    step.check(TableClaim::no_deadlock, !waits_for_itself(fact.session), [&] {
+    step.check(TableClaim::no_deadlock, !std::ranges::contains(awaited_by({fact.session}), fact.session), [&] {
       return cited(step.world, "{} waits for {}, which closes a cycle of waiting clients", fact.session.client,
                    CitedKey{fact.lock});
     });
+}
+
+void HolderChecker::on_deadlock(const TableStep& step, const DeadlockFound& fact) const {
+  std::vector<kv::SessionId> ahead;
+  if (const Lock* own = find_value(in_use_, fact.lock)) {
+    for (const Holder& holder : own->holders) ahead.push_back(holder.session);
+    for (const Waiter& waiter : own->queue) ahead.push_back(waiter.session);
+  }
+  const NodeId client = fact.cycle.front();
+  step.check(TableClaim::no_deadlock, std::ranges::contains(awaited_by(ahead), client, &kv::SessionId::client), [&] {
+    return cited(step.world, "{} is refused {} as a deadlock, although it would close no cycle", client,
+                 CitedKey{fact.lock});
+  });
 }
 
 void HolderChecker::on_left(const LockLeft& fact) {
@@ -164,23 +184,24 @@ void HolderChecker::check_no_orphan(const TableStep& step, const std::string& ke
   });
 }
 
-bool HolderChecker::waits_for_itself(kv::SessionId session) const {
-  std::vector<kv::SessionId> seen{session};
-  for (std::size_t i = 0; i < seen.size(); ++i)
+std::vector<kv::SessionId> HolderChecker::awaited_by(std::vector<kv::SessionId> pending) const {
+  std::vector<kv::SessionId> awaited;
+  const auto add = [&](kv::SessionId session) {
+    if (std::ranges::contains(awaited, session)) return;
+    awaited.push_back(session);
+    pending.push_back(session);
+  };
+  while (!pending.empty()) {
+    const kv::SessionId session = pending.back();
+    pending.pop_back();
     for (const auto& [key, each] : in_use_) {
-      const auto self = std::find_if(each.queue.begin(), each.queue.end(),
-                                     [&](const Waiter& waiter) { return waiter.session == seen[i]; });
+      const auto self = std::ranges::find(each.queue, session, &Waiter::session);
       if (self == each.queue.end()) continue;
-      std::vector<kv::SessionId> before;
-      before.reserve(each.holders.size() + each.queue.size());
-      for (const Holder& holder : each.holders) before.push_back(holder.session);
-      for (auto waiter = each.queue.begin(); waiter != self; ++waiter) before.push_back(waiter->session);
-      for (const kv::SessionId next : before) {
-        if (next == session) return true;
-        if (std::find(seen.begin(), seen.end(), next) == seen.end()) seen.push_back(next);
-      }
+      for (const Holder& holder : each.holders) add(holder.session);
+      for (auto waiter = each.queue.begin(); waiter != self; ++waiter) add(waiter->session);
     }
-  return false;
+  }
+  return awaited;
 }
 
 }  // namespace orrery::locking

@@ -29,6 +29,7 @@ class HolderChecker {
 
   void on_granted(const TableStep& step, const LockGranted& fact);
   void on_queued(const TableStep& step, const LockQueued& fact);
+  void on_deadlock(const TableStep& step, const DeadlockFound& fact) const;
   void on_left(const LockLeft& fact);
   void on_kept(const LockKept& fact);
   void on_freed(const TableStep& step, const LockFreed& fact);
@@ -41,6 +42,8 @@ class HolderChecker {
 
   /// Null if the session does not hold the lock. Valid until the next fact.
   [[nodiscard]] const Holder* find_holder(const std::string& key, kv::SessionId session) const;
+  /// How often the session holds the lock or waits for it.
+  [[nodiscard]] std::uint64_t places_of(const std::string& key, kv::SessionId session) const;
 
  private:
   struct Waiter {
@@ -67,7 +70,8 @@ class HolderChecker {
   /// Moves the lock to `idle_` if nobody holds it or waits for it.
   void retire_if_idle(const std::string& key);
   void check_no_orphan(const TableStep& step, const std::string& key, kv::SessionId session, std::uint64_t place);
-  [[nodiscard]] bool waits_for_itself(kv::SessionId session) const;
+  /// The sessions that one of these waits for, directly or through others.
+  [[nodiscard]] std::vector<kv::SessionId> awaited_by(std::vector<kv::SessionId> pending) const;
 
   const LockOptions* options_;
   std::map<std::string, Lock> in_use_;

@@ -48,10 +48,12 @@ std::span<const ClaimInfo> lock_claim_infos() {
               "After a holder's session expires, its lock is not granted to any client until the lock-delay has passed "
               "(Chubby, 2006, §2.4).",
               {}}),
-      titled("No deadlock", {"lock.no_deadlock",
-                             step,
-                             "With deadlock detection enabled, the wait-for graph of the clients has no cycle.",
-                             {}}),
+      titled("No deadlock",
+             {"lock.no_deadlock",
+              step,
+              "With deadlock detection enabled, the wait-for graph of the clients has no cycle, and only "
+              "a request that would close one is refused as a deadlock.",
+              {}}),
       titled("Clients acquire locks only in their turn",
              {"lock.taken_in_turn",
               step,
@@ -76,6 +78,9 @@ std::span<const ClaimInfo> lock_claim_infos() {
                        "No client passes a barrier until the required number of clients have arrived (ZooKeeper's "
                        "documentation, Recipes and Solutions).",
                        {}}),
+      rule_claim("lock.no_forgotten_place", "No client blocks a lock that it has given up",
+                 "A client that has released a lock, or has failed to acquire it, neither holds nor waits for it in a "
+                 "session that it still renews."),
       sometimes_claim("lock.queued", "A client waits for a lock.", "use more clients than locks"),
       titled("The session of a silent client expires",
              sometimes_claim("lock.session_expired",

@@ -31,6 +31,7 @@ enum class TableClaim : std::uint8_t {
   released,
   no_orphan,
   barrier,
+  no_forgotten_place,
   queued,
   session_expired,
 };

@@ -19,6 +19,7 @@
 #include "algorithms/locking/invariants/service/requests.hpp"
 #include "algorithms/locking/protocol/service/key_commands.hpp"
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
+#include "algorithms/locking/protocol/service/lock_server.hpp"
 #include "algorithms/process/cited_evidence.hpp"
 #include "algorithms/process/shared.hpp"
 #include "algorithms/raft/backlog.hpp"
@@ -41,7 +42,8 @@ std::span<const ClaimInfo> session_claim_infos() {
       titled("A retry learns that the lock was granted",
              {"lock.told_again",
               step,
-              "A client that has been granted a lock and requests it again is told so by the server that granted it.",
+              "A client that has been granted a lock and requests it again is told so by the server that granted it. "
+              "Likewise, a leader answers a retry once what the request waits for has happened.",
               {},
               {},
               true}),
@@ -65,12 +67,14 @@ struct LivenessSignal {
   kv::Serial serial{};
   kv::SessionId session{};
   Duration said{};
+  bool is_applied = false;  ///< a server has answered it, so its retries renew nothing
 };
 /// A session that the service has opened and not ended.
 struct OpenSession {
   kv::SessionId id{};
-  Duration said{};      ///< when its client last sent or resent a keepalive
+  Duration said{};      ///< when its client last sent a keepalive that could still renew it
   Duration answered{};  ///< when it sent the last keepalive that was answered
+  std::uint64_t renewals = 0;  ///< in the table of the server that answered it
 };
 /// The session that a client has, as far as it can know.
 struct ClientSession {
@@ -95,6 +99,48 @@ struct SessionGhost {
   std::vector<ReportedGrant> grants;
   News news;
 };
+
+/// Whether nothing in the server's table justifies that this request still waits.
+bool is_wait_over(const LockServer& server, const Message& command) {
+  if (const auto* take = command.as<Take>()) {
+    const LockRecord* lock = server.lock_table()->locks.find(take->lock);
+    return (lock == nullptr || lock->holders.empty()) &&
+           !std::ranges::contains(server.delayed(), take->lock, &EndDelay::lock);
+  }
+  const ParentKey* parent =
+      server.key_table() == nullptr ? nullptr : server.key_table()->parents.find(*lock_of(command));
+  if (const auto* gone = command.as<AwaitGone>())
+    return parent == nullptr || std::ranges::none_of(parent->children, [&](const OrderedKey& each) {
+             return each.key.created == gone->created;
+           });
+  if (const auto* change = command.as<AwaitChange>()) return parent == nullptr || parent->index != change->index;
+  return command.as<AwaitFlag>() != nullptr && parent != nullptr && parent->flag;
+}
+
+/// Whether the server replies to the request, logs it, or has logged it and not yet applied it.
+bool heeds(const Step& step, const kv::Request& request) {
+  const bool acts = std::ranges::any_of(step.effects, [&](const Effect& effect) {
+    const auto* send = std::get_if<Send>(&effect);
+    const auto* reply = send == nullptr ? nullptr : send->message.as<kv::Reply>();
+    return std::holds_alternative<Append>(effect) ||
+           (reply != nullptr && reply->session == request.session && reply->serial == request.serial);
+  });
+  return acts || raft::is_in_backlog(step.process.as<raft::Server>()->state, request);
+}
+
+/// A lost wakeup does not stop the client's retries, and its timeout ends the wait long before any liveness deadline.
+void check_wakeup(const Step& step, const kv::Request& request, Verdicts& verdicts) {
+  const auto* server = step.process.as<LockServer>();
+  const std::string* lock = lock_of(request.command);
+  if (server == nullptr || lock == nullptr || heeds(step, request)) return;
+  const kv::Session* applied = step.process.as<raft::Server>()->state.machine.sessions.find(request.session);
+  if (applied == nullptr || applied->serial != request.serial || server->sessions().find(request.session) == nullptr)
+    return;
+  verdicts.check(SessionClaim::told_again, !is_wait_over(*server, request.command), step.node, [&] {
+    return cited(step.world, "{} lets {} wait for {}, although what it waits for has happened", step.node,
+                 request.session.client, CitedKey{*lock});
+  });
+}
 
 class SessionJudge final : public Judge {
  public:
@@ -121,7 +167,13 @@ class SessionJudge final : public Judge {
   void judge_asking(const Step& step, const kv::Request& request, Verdicts& verdicts);
   void judge_fact(const Step& step, const Message& fact, Verdicts& verdicts);
   void note_word(const Step& step, const kv::Request& request);
-  void note_answer(const kv::Reply& reply);
+  void note_answer(const Step& step, const kv::Reply& reply);
+  void check_checkpoints(const Step& step, Verdicts& verdicts) const;
+  /// Until when the session is owed to its client. A leader's clock may be as fast as the assumption allows.
+  [[nodiscard]] Duration owed_until(const OpenSession& open) const {
+    const LockOptions& options = options_of(open.id.client);
+    return open.answered + options.ttl - share_of(options.ttl, options.drift_factor);
+  }
 
   std::shared_ptr<const NodeConfigs<LockConfig>> configs_;
   Cow<SessionGhost> ghost_;
@@ -151,7 +203,10 @@ void SessionJudge::judge(const Step& step, Verdicts& verdicts) {
     for (ClientSession& each : ghost.clients)
       if (each.id.client == step.node) each.vain.reset();
   if (step.message != nullptr) {
-    if (const auto* request = step.message->as<kv::Request>()) judge_request(step, *request, verdicts);
+    if (const auto* request = step.message->as<kv::Request>()) {
+      judge_request(step, *request, verdicts);
+      check_wakeup(step, *request, verdicts);
+    }
     const auto* reply = step.message->as<kv::Reply>();
     if (const LivenessSignal* keepalive = reply == nullptr ? nullptr : answered(*reply))
       for (ClientSession& each : ghost.clients)
@@ -161,12 +216,13 @@ void SessionJudge::judge(const Step& step, Verdicts& verdicts) {
     if (const auto* observe = std::get_if<Observe>(&effect)) judge_fact(step, observe->fact, verdicts);
     const auto* send = std::get_if<Send>(&effect);
     if (send == nullptr) continue;
-    if (const auto* reply = send->message.as<kv::Reply>()) note_answer(*reply);
+    if (const auto* reply = send->message.as<kv::Reply>()) note_answer(step, *reply);
     const auto* request = send->message.as<kv::Request>();
     if (request == nullptr || request->session.client != step.node) continue;
     note_word(step, *request);
     judge_asking(step, *request, verdicts);
   }
+  check_checkpoints(step, verdicts);
   const bool has_ended = overdue_session(step.now) == nullptr;
   verdicts.hold(SessionClaim::session_ends, has_ended);
   // Only a majority can end a session.
@@ -197,11 +253,12 @@ void SessionJudge::note_word(const Step& step, const kv::Request& request) {
   const bool opens = request.command.as<Open>() != nullptr;
   if (keep == nullptr && !opens) return;
   const kv::SessionId session = opens ? request.session : keep->session;
-  if (OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == session; }))
-    open->said = step.now;
   LivenessSignal* last =
       find_where(ghost.keepalives, [&](const LivenessSignal& keepalive) { return keepalive.asker == request.session; });
-  if (last != nullptr && last->serial == request.serial) return;  // a retry
+  const bool is_retry = last != nullptr && last->serial == request.serial;
+  OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == session; });
+  if (open != nullptr && !(is_retry && last->is_applied)) open->said = step.now;
+  if (is_retry) return;
   const LivenessSignal keepalive{request.session, request.serial, session, step.now};
   if (last != nullptr) {
     *last = keepalive;
@@ -215,15 +272,34 @@ void SessionJudge::note_word(const Step& step, const kv::Request& request) {
   ghost.keepalives.push_back(keepalive);
 }
 
-void SessionJudge::note_answer(const kv::Reply& reply) {
+void SessionJudge::note_answer(const Step& step, const kv::Reply& reply) {
   const LivenessSignal* keepalive = answered(reply);
   if (keepalive == nullptr) return;
   SessionGhost& ghost = ghost_.write();
+  for (LivenessSignal& each : ghost.keepalives) each.is_applied |= &each == keepalive;
   OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == keepalive->session; });
-  if (open != nullptr)
-    open->answered = std::max(open->answered, keepalive->said);
-  else if (keepalive->asker == keepalive->session && !ghost.over.contains(keepalive->session))
-    ghost.open.push_back({keepalive->session, keepalive->said, keepalive->said});
+  if (open == nullptr) {
+    if (keepalive->asker == keepalive->session && !ghost.over.contains(keepalive->session))
+      ghost.open.push_back({keepalive->session, keepalive->said, keepalive->said});
+    return;
+  }
+  open->answered = std::max(open->answered, keepalive->said);
+  if (const LockSession* logged = step.process.as<LockServer>()->sessions().find(open->id))
+    open->renewals = std::max(open->renewals, logged->renewals);
+}
+
+/// The next leader would end a session whose time the log understates.
+void SessionJudge::check_checkpoints(const Step& step, Verdicts& verdicts) const {
+  const auto* server = step.process.as<LockServer>();
+  if (server == nullptr || !step.face_changed || options_of(step.node).checkpoint == Duration(0)) return;
+  for (const OpenSession& open : ghost_->open) {
+    const LockSession* logged = server->sessions().find(open.id);
+    if (logged == nullptr || logged->renewals < open.renewals) continue;
+    verdicts.check(SessionClaim::session_kept, step.now + logged->left >= owed_until(open), step.node, [&] {
+      return cited(step.world, "{} records that the session of {} has {} left, but it has {}", step.node,
+                   open.id.client, print_duration(logged->left), print_duration(owed_until(open) - step.now));
+    });
+  }
 }
 
 /// Checks that the server's reply to a repeated request agrees with its earlier grant.
@@ -237,14 +313,7 @@ void SessionJudge::judge_request(const Step& step, const kv::Request& request, V
   if (grant == nullptr || client == nullptr || request.serial != client->serial) return;
   // A client that has forgotten its own key and waits for its deletion is not the service's fault (lock.no_orphan).
   if (const auto* gone = request.command.as<AwaitGone>(); gone != nullptr && gone->created == grant->token) return;
-  const bool heeded = std::any_of(step.effects.begin(), step.effects.end(), [&](const Effect& effect) {
-    const auto* send = std::get_if<Send>(&effect);
-    const auto* reply = send == nullptr ? nullptr : send->message.as<kv::Reply>();
-    return std::holds_alternative<Append>(effect) ||
-           (reply != nullptr && reply->session == request.session && reply->serial == request.serial);
-  });
-  const bool is_served = heeded || raft::is_in_backlog(step.process.as<raft::Server>()->state, request);
-  verdicts.check(SessionClaim::told_again, is_served, step.node, [&] {
+  verdicts.check(SessionClaim::told_again, heeds(step, request), step.node, [&] {
     return cited(step.world, "{} has granted {} to {}, but does not answer a repeated request for it", step.node,
                  CitedKey{*lock}, request.session.client);
   });
@@ -284,9 +353,7 @@ void SessionJudge::judge_fact(const Step& step, const Message& fact, Verdicts& v
     const OpenSession* open = find_where(ghost.open, [&](const OpenSession& each) { return each.id == over->session; });
     ghost.over.insert(over->session);
     if (open == nullptr) return;
-    const LockOptions& options = options_of(over->client);
-    // A leader's clock may be as fast as the assumption allows.
-    const Duration end = open->answered + options.ttl - share_of(options.ttl, options.drift_factor);
+    const Duration end = owed_until(*open);
     verdicts.check(SessionClaim::session_kept, step.now >= end, step.node, [&] {
       return cited(step.world, "{} expires the session of {} {} ms too early", step.node, over->client,
                    (end - step.now) / std::chrono::milliseconds(1));

@@ -9,6 +9,7 @@
 #include "algorithms/locking/invariants/service/holders.hpp"
 #include "algorithms/locking/invariants/service/lock_claims.hpp"
 #include "algorithms/locking/invariants/service/news.hpp"
+#include "algorithms/locking/invariants/service/places.hpp"
 #include "algorithms/locking/invariants/service/queues.hpp"
 #include "algorithms/locking/invariants/service/releases.hpp"
 #include "algorithms/process/shared.hpp"
@@ -23,6 +24,7 @@ struct TableCheckers {
   HolderChecker holders;
   ReleaseChecker releases;
   QueueChecker queues;
+  PlaceChecker places;
   News news;
   bool marked = false;  ///< every reachability property has been reported once
 };
@@ -36,7 +38,7 @@ class TableJudge final : public Judge {
         checkers_(TableCheckers(config_->options)) {}
   [[nodiscard]] std::span<const ClaimInfo> claims() const override { return claims_.infos(); }
   [[nodiscard]] bool concerns(const Step& step) const override {
-    if (step.kind == EventKind::start) return true;
+    if (step.kind == EventKind::start || step.kind == EventKind::arrival) return true;
     return std::any_of(step.effects.begin(), step.effects.end(), [](const Effect& effect) {
       const auto* send = std::get_if<Send>(&effect);
       return std::holds_alternative<Observe>(effect) || std::holds_alternative<Finish>(effect) ||
@@ -68,7 +70,11 @@ void TableJudge::judge(const Step& seen, Verdicts& verdicts) {
   TableCheckers& checkers = checkers_.write();
   if (!std::exchange(checkers.marked, true))
     for (const TableClaim claim : {TableClaim::queued, TableClaim::session_expired}) step.reach(claim, false);
-  if (step.kind == EventKind::start) checkers.releases.on_start(step.node);
+  if (step.kind == EventKind::start) {
+    checkers.releases.on_start(step.node);
+    checkers.places.on_start(step.node);
+  }
+  if (step.kind == EventKind::arrival) checkers.places.on_operation(step.node, step.inputs.operation->command);
   checkers.queues.before_step(step);
   std::vector<Asked> woken;
   bool changed = false;
@@ -76,8 +82,10 @@ void TableJudge::judge(const Step& seen, Verdicts& verdicts) {
     if (const auto* finish = std::get_if<Finish>(&effect)) {
       on_finish(step, *finish);
     } else if (const auto* send = std::get_if<Send>(&effect)) {
-      if (const auto* request = send->message.as<kv::Request>())
+      if (const auto* request = send->message.as<kv::Request>()) {
         checkers.releases.on_request(step, *request, checkers.holders);
+        checkers.places.on_request(step, request->command, checkers.holders);
+      }
       if (const auto* reply = send->message.as<kv::Reply>()) checkers.queues.on_reply(step, *reply, woken);
     } else if (const auto* observe = std::get_if<Observe>(&effect)) {
       woken.clear();  // the replies that follow belong to another command
@@ -91,8 +99,11 @@ bool TableJudge::on_fact(const TableStep& step, const Message& fact) {
   TableCheckers& checkers = checkers_.write();
   if (const auto* granted = news<LockGranted>(step, fact)) {
     checkers.holders.on_granted(step, *granted);
+    checkers.places.on_granted(*granted);
   } else if (const auto* queued = news<LockQueued>(step, fact)) {
     checkers.holders.on_queued(step, *queued);
+  } else if (const auto* deadlock = news<DeadlockFound>(step, fact)) {
+    checkers.holders.on_deadlock(step, *deadlock);
   } else if (const auto* left = news<LockLeft>(step, fact)) {
     checkers.holders.on_left(*left);
   } else if (const auto* kept = news<LockKept>(step, fact)) {
@@ -117,6 +128,7 @@ void TableJudge::on_finish(const TableStep& step, const Finish& finish) {
   if (const auto* acquired = finish.outcome == Outcome::ok ? finish.result.as<Acquired>() : nullptr)
     checkers.holders.on_acquired(step, acquired->token);
   checkers.releases.on_finish(step, finish.outcome, checkers.holders);
+  checkers.places.on_finish(step.node, finish.outcome);
 }
 
 }  // namespace

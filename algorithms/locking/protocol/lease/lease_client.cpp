@@ -17,7 +17,7 @@ constexpr Site retry_site{"lock.retry", Site::Kind::breaks_symmetry};
 
 void LeaseClient::on_start(Context& context, const Durable&) {
   state.boot = static_cast<std::uint64_t>(context.wall().time_since_epoch().count());
-  state.rounds = state.boot;  // an answer to a round before a crash must not answer one after it
+  state.rounds = rules().rounds_at_boot(state.boot);
   state.primary = config_->servers.front();
 }
 
@@ -114,7 +114,7 @@ void LeaseClient::end_attempt(Context& context) {
   if (last) return refuse(context, "held");
   const Duration jitter = context.pick(retry_site, DurationRange{Duration(0), config_->options.retry_jitter});
   context.ask_again(state.doing->operation);
-  context.set_timer(retry_timer, config_->options.retry_delay + jitter);
+  context.set_timer(retry_timer, rules().time_to_retry(config_->options, jitter));
 }
 
 void LeaseClient::suspect_primary() { state.primary = rules().next_server(config_->servers, state.primary); }

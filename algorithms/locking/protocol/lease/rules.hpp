@@ -72,6 +72,12 @@ class LeaseClientRules {
     if (config.options.quorum != 0) return config.options.quorum;
     return static_cast<std::uint32_t>(config.servers.size()) / 2 + 1;
   }
+  /// Requests are numbered on from the time of the boot, or a reply from before a crash could answer one after it.
+  [[nodiscard]] virtual std::uint64_t rounds_at_boot(std::uint64_t boot) const { return boot; }
+  /// Redis: a client waits before it tries again, and not as long as its rivals, so that they do not flood the servers.
+  [[nodiscard]] virtual Duration time_to_retry(const LeaseOptions& options, Duration jitter) const {
+    return options.retry_delay + jitter;
+  }
   /// A late reply belongs to an earlier request.
   [[nodiscard]] virtual bool is_reply_to(const Round& round, const LeaseReply& reply) const {
     return reply.round == round.number;

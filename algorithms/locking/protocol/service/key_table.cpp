@@ -128,7 +128,7 @@ Message KeyChange::own(const Own& command) {
 Message KeyChange::disown(const Disown& command) {
   const ParentKey* known = table_.parents.find(command.parent);
   if (known == nullptr) return denied(Denial::not_held);
-  if (!is_owned(*known) || known->owner != asker_.session) {
+  if (!is_owned(*known) || !rules().may_disown(*known, asker_.session)) {
     std::erase_if(table_.parents.write(command.parent).watchers,
                   [&](const KeyWatcher& watcher) { return watcher.session == asker_.session; });
     tidy(command.parent);

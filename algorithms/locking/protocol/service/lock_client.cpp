@@ -95,7 +95,7 @@ void LockClient::on_timer(Context& context, TimerId timer) {
     return state.jeopardy ? refuse(context, "jeopardy") : finish(context, Outcome::ok);
   if (acquires()) return give_up(context);
   // A release that nobody answers leaves the lock to the end of the session.
-  if (state.doing->command.as<Release>() != nullptr) lose_session(context, "abandoned");
+  if (state.doing->command.as<Release>() != nullptr) rules().abandon_session(*this, context);
   if (state.doing) finish(context, Outcome::unknown);
 }
 
@@ -138,9 +138,8 @@ void LockClient::believe(Context& context, Monotonic asked) {
     const Monotonic end = *deadline + (doubtful ? config_->options.grace : Duration(0));
     context.set_timer(lapse_timer, std::max(end - context.now(), Duration(0)));
   }
+  if (rules().must_renew_at_once(state, doubtful)) return beat(context);
   if (!state.jeopardy) return;
-  // It was asked too long ago to say anything of now: ask again.
-  if (doubtful) return beat(context);
   // The session has outlived the doubt, and so has all that was held under it.
   state.jeopardy = false;
   for (LockHeld& held : state.held)
@@ -201,7 +200,7 @@ void LockClient::give_up(Context& context) {
     return context.set_timer(end_timer, config_->options.patience);
   }
   // Nobody answers: the service will learn by the silence of the session that it is not wanted any more.
-  lose_session(context, "abandoned");
+  rules().abandon_session(*this, context);
   refuse(context, "timeout");
 }
 

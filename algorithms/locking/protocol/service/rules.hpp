@@ -72,6 +72,14 @@ class LockClientRules {
     return !is_to_current_server || (call.command.as<KeepAlive>() != nullptr && call.redirections == 0);
   }
 
+  /// One keepalive per `renew` is enough, unless its reply came too late to show that the session is alive now.
+  [[nodiscard]] virtual bool must_renew_at_once(const LockClientState& /*state*/, bool is_reply_outdated) const {
+    return is_reply_outdated;
+  }
+  /// A request that timed out may have left the client a place in a lock, which only the end of the session frees.
+  virtual void abandon_session(LockClient& client, Context& context) const {
+    client.lose_session(context, "abandoned");
+  }
   /// Nobody renews a session that the client has given up, so waiting in it could last forever (etcd#19597).
   [[nodiscard]] virtual bool may_wait_in_session(const LockClientState& state) const { return state.open; }
   /// A session can end while its client waits, and the grant ends with it (etcd#11456).

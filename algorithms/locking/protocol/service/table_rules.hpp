@@ -68,6 +68,10 @@ class KeyTableRules : public SessionRules {
   [[nodiscard]] virtual bool is_free(const ParentKey& parent) const {
     return parent.owned == Token{} && parent.delay == 0;
   }
+  /// Consul's release: a late request must not free the key of the next owner.
+  [[nodiscard]] virtual bool may_disown(const ParentKey& parent, kv::SessionId asker) const {
+    return parent.owner == asker;
+  }
   /// A watch on a key that is already gone is answered at once, because no later deletion would end it.
   /// `parent` is null if the table has nothing under that name.
   [[nodiscard]] virtual bool must_wait_for(const ParentKey* parent, Token key) const {
