@@ -13,6 +13,7 @@
 #include "algorithms/store/invariants/causes.hpp"
 #include "algorithms/store/invariants/ghost.hpp"
 #include "algorithms/store/invariants/liveness.hpp"
+#include "algorithms/store/invariants/quorums.hpp"
 #include "algorithms/store/protocol/coordinator.hpp"
 #include "algorithms/store/protocol/facts.hpp"
 #include "algorithms/store/protocol/records.hpp"
@@ -53,7 +54,8 @@ std::span<const ClaimInfo> claim_infos() {
       titled("Only keys that have to move are handed off",
              {"store.only_needed_moves",
               step,
-              "A handoff transfers only keys whose replica set has changed, from a previous replica to a new one.",
+              "A handoff transfers only keys whose replica set has changed, from a previous replica to a new one. The "
+              "replica sets follow from the members' names, zones and weights alone.",
               {}}),
       titled("Every key becomes readable again", {"store.readable_again", eventually,
                                                   "Eventually exactly one ring configuration is in use, the routers "
@@ -383,8 +385,7 @@ void StoreJudge::judge_kept(const Step& step, const Told& told, Verdicts& verdic
       if (stored.version_of(told.key) >= told.written) ++have;
     }
     best = std::max(best, have);
-    const std::size_t quorum = majority(replicas.size());
-    kept = disks >= quorum && disks - have < quorum;
+    kept = 2 * disks > replicas.size() && 2 * (disks - have) <= replicas.size();
   }
   check(verdicts, step, Claim::no_acked_write_lost, kept, [&] {
     return cited(step.world,
@@ -398,15 +399,18 @@ void StoreJudge::judge_all_kept(const Step& step, Verdicts& verdicts) {
 }
 
 void StoreJudge::judge_handoff(const Step& step, const Storage& taker, const HandOff& part, Verdicts& verdicts) {
-  const Layout& now = *taker.layout();
+  const std::vector<Configuration>& active = taker.state.view.active;
   const Identity giver{step.from, part.incarnation};
   const Identity own = taker.identity(step.node);
+  DefinedRings& rings = ghost_.write().rings;
   for (const Entry& entry : part.entries) {
-    const Segment segment = now.segment_of(entry.key);
-    bool needed = false;
-    for (std::uint32_t i = 0; i < now.newest(); ++i)
-      needed |= !now.unchanged(i, segment) && now.holds(i, segment, giver);
-    check(verdicts, step, Claim::only_needed_moves, needed && now.holds(now.newest(), segment, own), [&] {
+    const std::vector<Identity> after = rings.replicas(*config_, active.back(), entry.key);
+    const bool needed = std::any_of(active.begin(), active.end() - 1, [&](const Configuration& older) {
+      const std::vector<Identity> before = rings.replicas(*config_, older, entry.key);
+      return before != after && std::ranges::contains(before, giver);
+    });
+    const bool is_new = entry.key > part.after;
+    check(verdicts, step, Claim::only_needed_moves, needed && is_new && std::ranges::contains(after, own), [&] {
       return cited(
           step.world,
           "{} hands off {} to {} in epoch {}, although no change in the key's replica set requires this handoff",
@@ -416,11 +420,10 @@ void StoreJudge::judge_handoff(const Step& step, const Storage& taker, const Han
 }
 
 bool StoreJudge::members_up(const Step& step, std::span<const Identity> replicas, Stamp stamp) const {
-  const auto up = std::count_if(replicas.begin(), replicas.end(), [&](const Identity& replica) {
+  return has_majority(replicas, [&](const Identity& replica) {
     const Storage* node = step.world.process(replica.node).as<Storage>();
     return step.world.up(replica.node) && node->state.incarnation == replica.incarnation && node->stamp() == stamp;
   });
-  return static_cast<std::size_t>(up) >= majority(replicas.size());
 }
 
 bool StoreJudge::can_form_first_ring(const WorldView& world) const {

@@ -8,6 +8,7 @@
 
 #include "algorithms/kv/shared_map.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/store/invariants/defined_rings.hpp"
 #include "algorithms/store/invariants/stored_entries.hpp"
 #include "algorithms/store/protocol/layout.hpp"
 #include "algorithms/store/protocol/types.hpp"
@@ -48,6 +49,7 @@ struct Ghost {
   std::shared_ptr<const Layout> layout;       ///< of the coordinator's view as last looked at
   Stamp stamp{};                              ///< of that view
   std::vector<std::pair<Lsn, View>> adopted;  ///< by the coordinator's journal: the last is its view
+  DefinedRings rings;
 };
 
 }  // namespace orrery::store

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -13,7 +15,8 @@
 namespace orrery::store {
 namespace {
 
-/// The amount of data is unknown, so the deadline restarts with each new epoch and each batch that a node accepts.
+/// The amount of data is unknown, so the deadline restarts with each new epoch, and with each batch that gets further
+/// than those before it. A batch that is requested again is no progress.
 class CommandChecker final : public Judge {
  public:
   explicit CommandChecker(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
@@ -24,11 +27,12 @@ class CommandChecker final : public Judge {
   [[nodiscard]] bool concerns(const Step& step) const override {
     if (step.kind == EventKind::start) return true;
     if (pending_.empty()) return step.message != nullptr && step.node == config_->coordinator && !step.effects.empty();
-    return step.node == config_->coordinator || step.kind == EventKind::fault || is_progress(step);
+    return step.node == config_->coordinator || step.kind == EventKind::fault || delivers_batch(step);
   }
 
   void judge(const Step& step, Verdicts& verdicts) override {
     const std::size_t before = pending_.size();
+    const bool has_progressed = note_progress(step);
     for (const Effect& effect : step.effects)
       if (const auto* append = std::get_if<Append>(&effect))
         if (const auto* wanted = append->record.as<Wanted>()) pending_.push_back(wanted->node);
@@ -36,7 +40,7 @@ class CommandChecker final : public Judge {
       for (const Watched& node : coordinator->state.nodes)
         if (is_complete(node.wanted, coordinator->state.view)) std::erase(pending_, node.wanted.node);
     verdicts.hold(0, pending_.empty());
-    if (pending_.empty() || pending_.size() != before || is_progress(step) || !can_complete(step.world))
+    if (pending_.empty() || pending_.size() != before || has_progressed || !can_complete(step.world))
       verdicts.excuse(0);
   }
 
@@ -48,9 +52,20 @@ class CommandChecker final : public Judge {
   }
 
  private:
-  [[nodiscard]] bool is_progress(const Step& step) const {
-    if (step.node == config_->coordinator) return step.face_changed;
+  static bool delivers_batch(const Step& step) {
     return step.message != nullptr && step.message->as<HandOff>() != nullptr && !step.effects.empty();
+  }
+
+  bool note_progress(const Step& step) {
+    if (step.kind == EventKind::start) furthest_.clear();  // a node that restarts takes all its keys again
+    if (step.node == config_->coordinator) return step.face_changed;
+    if (!delivers_batch(step)) return false;
+    const HandOff& batch = *step.message->as<HandOff>();
+    const std::pair position(batch.epoch, batch.after);
+    auto& furthest = furthest_[{step.node, step.from}];
+    if (position <= furthest) return false;
+    furthest = position;
+    return true;
   }
 
   static const MemberOf* find_member(const Configuration& ring, NodeId node) {
@@ -78,6 +93,7 @@ class CommandChecker final : public Judge {
 
   std::shared_ptr<const Config> config_;
   std::vector<NodeId> pending_;  // the node of each accepted command
+  std::map<std::pair<NodeId, NodeId>, std::pair<Epoch, std::string>> furthest_;  // by taker and giver
 };
 
 }  // namespace

@@ -2,4 +2,9 @@
 store_sources += files(
   'claims.cpp',
   'liveness.cpp',
+  'steps/decisions.cpp',
+  'steps/replicas.cpp',
+  'steps/routers.cpp',
+  'steps/step_claims.cpp',
+  'work.cpp',
 )

@@ -117,6 +117,14 @@ namespace orrery::store {
       replacing("Rules::needs_new_epoch",
                 {"store.weight_change_ignored", "the coordinator accepts a weight change, but starts no epoch for it",
                  "store.commands_complete", "invented for Orrery, not taken from a bug report"}),
+      replacing("Rules::name_on_ring", {"store.points_follow_disk",
+                                        "a node's points on the ring depend on its disk's identity, so replacing a "
+                                        "disk moves keys between other nodes",
+                                        "store.only_needed_moves", "invented for Orrery, not taken from a bug report"}),
+      replacing("Rules::nodes_to_update",
+                {"store.heartbeat_updates_all",
+                 "the coordinator answers each heartbeat by sending the ring to all storage nodes",
+                 "store.bounded_messages", "invented for Orrery, not taken from a bug report"}),
   };
 }
 

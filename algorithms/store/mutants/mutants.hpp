@@ -39,6 +39,8 @@ enum class Mutant : std::uint8_t {
   timeout_is_failure,
   last_write_wins,
   weight_change_ignored,
+  points_follow_disk,
+  heartbeat_updates_all,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

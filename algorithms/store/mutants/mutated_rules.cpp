@@ -9,6 +9,11 @@ class MutatedRules final : public Rules {
  public:
   explicit MutatedRules(Mutants<Mutant> mutants) : mutants_(mutants) {}
 
+  std::string name_on_ring(const Config& config, Identity member) const override {
+    const std::string name = Rules::name_on_ring(config, member);
+    return on(Mutant::points_follow_disk) ? name + '#' + std::to_string(member.incarnation.value) : name;
+  }
+
   Incarnation new_incarnation(Wall now) const override {
     return on(Mutant::wiped_keeps_identity) ? Incarnation{1} : Rules::new_incarnation(now);
   }
@@ -82,6 +87,9 @@ class MutatedRules final : public Rules {
   void announce(Context& context, NodeId to, const Message& update) const override {
     if (on(Mutant::same_epoch_twice)) return context.send_now(to, update);
     Rules::announce(context, to, update);
+  }
+  std::vector<NodeId> nodes_to_update(const Config& config, NodeId sender, bool is_outdated) const override {
+    return on(Mutant::heartbeat_updates_all) ? config.storage() : Rules::nodes_to_update(config, sender, is_outdated);
   }
   bool is_handoff_complete(const CoordinatorState& state, const Config& config) const override {
     return on(Mutant::owner_before_data) || Rules::is_handoff_complete(state, config);

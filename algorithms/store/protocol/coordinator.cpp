@@ -62,7 +62,8 @@ void Coordinator::on(Context& context, NodeId from, const Heartbeat& beat) {
   node.incarnation = beat.incarnation;
   node.heard = context.now();
   node.synced = beat.synced;
-  if (beat.stamp < state.view.stamp()) context.send(from, Message::of(RingUpdate{state.view}));
+  for (const NodeId to : rules().nodes_to_update(*config_, from, beat.stamp < state.view.stamp()))
+    context.send(to, Message::of(RingUpdate{state.view}));
   end_handoff_if_done(context);
 }
 

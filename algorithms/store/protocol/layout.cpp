@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "algorithms/process/ensure.hpp"
+#include "algorithms/store/protocol/rules.hpp"
 
 namespace orrery::store {
 
@@ -13,7 +14,7 @@ hashing::Ring ring_of(const Configuration& configuration, const Config& config) 
   members.reserve(configuration.members.size());
   for (const MemberOf& member : configuration.members) {
     const NodeId node = member.identity.node;
-    members.push_back({config.names[node.value], config.zones[node.value],
+    members.push_back({config.rules->name_on_ring(config, member.identity), config.zones[node.value],
                        static_cast<double>(member.weight.parts_per_billion) / 1e9});
   }
   return hashing::Ring(members, config.ring);

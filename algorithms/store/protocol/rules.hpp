@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <string>
 
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/store/protocol/coordinator.hpp"
@@ -105,6 +106,11 @@ class CoordinatorRules {
 
   /// A view leaves once it is on disk. Otherwise a restart could give its epoch to another ring.
   virtual void announce(Context& context, NodeId to, const Message& update) const { context.send(to, update); }
+  /// Each view is announced once. After that, only a node whose heartbeat shows that it has missed it gets it again.
+  [[nodiscard]] virtual std::vector<NodeId> nodes_to_update(const Config& /*config*/, NodeId sender,
+                                                            bool is_outdated) const {
+    return is_outdated ? std::vector{sender} : std::vector<NodeId>();
+  }
   /// Old owners are retired once a majority of each segment's new replicas has the data: every later read meets one.
   [[nodiscard]] virtual bool is_handoff_complete(const CoordinatorState& state, const Config& config) const {
     const Epoch epoch = state.view.stamp().epoch;
@@ -140,6 +146,16 @@ class ClientRules {
   [[nodiscard]] virtual Outcome outcome_of_timeout() const { return Outcome::unknown; }
 };
 
-struct Rules : StorageRules, RouterRules, CoordinatorRules, ClientRules {};
+class LayoutRules {
+ public:
+  virtual ~LayoutRules() = default;
+
+  /// A member's points depend on its name alone, so a node with a new disk takes back the same keys and no others move.
+  [[nodiscard]] virtual std::string name_on_ring(const Config& config, Identity member) const {
+    return config.names[member.node.value];
+  }
+};
+
+struct Rules : LayoutRules, StorageRules, RouterRules, CoordinatorRules, ClientRules {};
 
 }  // namespace orrery::store

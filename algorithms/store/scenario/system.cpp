@@ -17,6 +17,8 @@
 #include "algorithms/process/service.hpp"
 #include "algorithms/store/invariants/claims.hpp"
 #include "algorithms/store/invariants/liveness.hpp"
+#include "algorithms/store/invariants/steps/step_claims.hpp"
+#include "algorithms/store/invariants/work.hpp"
 #include "algorithms/store/mutants/mutants.hpp"
 #include "algorithms/store/protocol/client.hpp"
 #include "algorithms/store/protocol/coordinator.hpp"
@@ -107,11 +109,13 @@ Parts bind(const SystemSetup& setup) {
     const auto rank = static_cast<std::size_t>(std::find(clients.begin(), clients.end(), node) - clients.begin());
     return std::make_unique<Client>(shared, shared->routers[rank % shared->routers.size()]);
   };
-  parts.judges = [shared, clients = setup.clients] {
+  parts.judges = [shared, clients = setup.clients, budget = message_budget(shared)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(shared));
     judges.push_back(make_reference_judge(shared, clients));
     judges.push_back(make_command_checker(shared));
+    judges.push_back(make_step_checker(shared));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   parts.service = [](const WorldView&, Duration) {
@@ -196,7 +200,8 @@ std::vector<AddedNodes> added_nodes() {
   for (const Type* type : hashing::command_types()) system.records.push_back(type);
   system.shows_change = [](const Message& shown) { return shown.as<Wanted>() != nullptr; };
   BundleSpec bundle{"sharded-kv", {}};
-  for (const auto infos : {claim_infos(), rule_infos(), command_claim_infos()})
+  for (const auto infos : {claim_infos(), rule_infos(), command_claim_infos(), step_claim_infos(),
+                           std::span<const ClaimInfo>(&work_claim, 1)})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
   system.main_claims = {"store.one_ring_per_epoch", "store.readable_again"};
   system.situations = {{.property = "store.one_ring_per_epoch",
@@ -207,7 +212,7 @@ std::vector<AddedNodes> added_nodes() {
                         .only_if_named = true}};
   system.outage_texts = {{"store.readable_again", "some keys could not be read"}};
   system.main_measures = service_measures({"store.handoff_time"});
-  system.bundles = {std::move(bundle), reference_bundle(rule_infos())};
+  system.bundles = {std::move(bundle), reference_bundle(rule_infos()), bundle_of("protocol", step_claim_infos())};
   system.mutants = mutant_specs();
   system.operations = operations();
   system.workloads = {{"kv", "a mix of get and put on a few keys", {"get", "put"}, generate, true, kv::lost_writes}};

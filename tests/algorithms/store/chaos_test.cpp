@@ -60,6 +60,7 @@ TEST_CASE("chaos finds every mutant, and every claim that can fall falls" * tier
     if (twice.violation) fallen.insert(twice.violation->claim);
   }
   CHECK(fallen.contains("store.commands_complete"));
+  CHECK(fallen.contains("store.bounded_messages"));
   for (const ClaimInfo& info : claim_infos()) {
     CAPTURE(info.name);
     if (info.kind != ClaimKind::sometimes) CHECK(fallen.count(std::string(info.name)) == 1);

@@ -2,10 +2,13 @@
 #include "algorithms/store/protocol/layout.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <vector>
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+
+#include "algorithms/store/protocol/rules.hpp"
 
 namespace store_layout_test {
 
@@ -18,6 +21,7 @@ Config config_of(std::uint32_t nodes, std::uint32_t replicas = 3) {
   Config config;
   config.options.replicas = replicas;
   config.ring.vnodes = 8;
+  config.rules = std::make_shared<const Rules>();
   for (std::uint32_t i = 0; i < nodes; ++i) {
     config.names.push_back(fmt::format("n{}", i));
     config.zones.emplace_back();

@@ -6,4 +6,5 @@ algorithm_tests += files(
   'protocol_test.cpp',
   'reference_test.cpp',
   'rules_test.cpp',
+  'steps_test.cpp',
 )
