@@ -88,12 +88,14 @@ std::span<const ClaimInfo> claim_infos() {
       sometimes_claim("hashing.overflow", "Keys overflow from a full node to another node.",
                       "set the option `bounded_load` close to 1, or send many requests to one key with `hot_share`",
                       "bounded_load"),
-      titled("Acknowledged commands take effect",
-             {"hashing.commands_applied",
-              step,
-              "A join, leave or weight change succeeds only if the directory has applied it since it was invoked.",
-              {},
-              "workload=membership"}),
+      titled(
+          "Acknowledged commands take effect",
+          {"hashing.commands_applied",
+           step,
+           "A join, leave or weight change succeeds only if the directory has applied it since it was invoked, and has "
+           "it on disk. No command is applied twice.",
+           {},
+           "workload=membership"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;
@@ -135,6 +137,7 @@ constexpr double balance_risk = 1e-12;
 struct Standing {
   Lsn since{};
   std::vector<NodeOf> members;
+  std::pair<NodeId, std::uint64_t> order{no_node, 0};  ///< the operator and the number of the order in that record
 };
 
 struct Ghost {
@@ -171,7 +174,8 @@ class PlacementJudge final : public Judge {
   };
 
   /// Brings the members up to date. Returns what has changed them; nothing: no order was carried out.
-  std::optional<Change> follow_orders(const Step& step);
+  std::optional<Change> follow_orders(const Step& step, Verdicts& verdicts);
+  void check_order(const Step& step, const Standing& next, Verdicts& verdicts) const;
   [[nodiscard]] Change carry_out(const Message& command, std::vector<NodeOf>& members) const;
   void check_operator(const Step& step, Verdicts& verdicts);
   void judge_owners(const Moment& moment) const;
@@ -208,7 +212,7 @@ void PlacementJudge::judge(const Step& step, Verdicts& verdicts) {
   const auto* directory = step.process.as<Directory>();
   if (directory == nullptr || directory->state.epoch == 0) return;
   const std::size_t orders = ghost_.standings.size();
-  const std::optional<Change> change = follow_orders(step);
+  const std::optional<Change> change = follow_orders(step, verdicts);
   const Moment moment{step, verdicts, *directory, ghost_.standings.back().members, change};
   for (const Claim claim : {Claim::past_the_last_point, Claim::tie, Claim::overflow}) moment.reach(claim, false);
   judge_owners(moment);
@@ -226,7 +230,7 @@ void PlacementJudge::judge(const Step& step, Verdicts& verdicts) {
   ghost_.owners = directory->state.owners;
 }
 
-std::optional<Change> PlacementJudge::follow_orders(const Step& step) {
+std::optional<Change> PlacementJudge::follow_orders(const Step& step, Verdicts& verdicts) {
   std::vector<Standing>& standings = ghost_.standings;
   if (step.kind == EventKind::start) {
     Lsn durable = step.world.truly_durable(step.node);
@@ -247,12 +251,25 @@ std::optional<Change> PlacementJudge::follow_orders(const Step& step) {
     if (const auto* append = std::get_if<Append>(&effect)) {
       std::erase_if(unapplied_,
                     [&](const auto& each) { return each.first == step.from && each.second == order->command; });
-      Standing next{append->lsn, standings.back().members};
+      Standing next{append->lsn, standings.back().members, {step.from, order->number}};
+      check_order(step, next, verdicts);
       const Change change = carry_out(order->command, next.members);
       standings.push_back(std::move(next));
       return change;
     }
   return std::nullopt;
+}
+
+void PlacementJudge::check_order(const Step& step, const Standing& next, Verdicts& verdicts) const {
+  const bool is_repeated = std::ranges::contains(ghost_.standings, next.order, &Standing::order);
+  const bool is_early = std::ranges::any_of(step.effects, [&](const Effect& effect) {
+    const auto* send = std::get_if<Send>(&effect);
+    return send != nullptr && send->message.as<Carried>() != nullptr && send->after < next.since;
+  });
+  verdicts.check(Claim::commands_applied, !is_repeated && !is_early, step.node, [&] {
+    return cited(step.world, "`{}` of {} is {}", hashing::command_text(step.message->as<Order>()->command), step.from,
+                 is_repeated ? "applied a second time" : "acknowledged before it is on disk");
+  });
 }
 
 Change PlacementJudge::carry_out(const Message& command, std::vector<NodeOf>& members) const {
