@@ -13,7 +13,8 @@ enum class HeartbeatMutant : std::uint8_t {
   judges_once,
   beats_before_written,
   beats_drift,
-  old_life_believed
+  old_life_believed,
+  beats_too_often
 };
 
 class MutatedWatcherRules final : public WatcherRules {
@@ -24,6 +25,7 @@ class MutatedWatcherRules final : public WatcherRules {
     return on(HeartbeatMutant::beats_before_written) ? Lsn{} : WatcherRules::record_to_await(context);
   }
   Duration time_to_next_beat(const WatcherState& state, Duration interval, Monotonic now) const override {
+    if (on(HeartbeatMutant::beats_too_often)) return interval / 2;
     return on(HeartbeatMutant::beats_drift) ? interval : WatcherRules::time_to_next_beat(state, interval, now);
   }
   bool is_fresh(const Peer& peer, const Heartbeat& heartbeat) const override {
@@ -87,6 +89,9 @@ std::shared_ptr<const WatcherRules> watcher_rules_with(std::uint64_t mutants) {
                 {"heartbeats.old_life_believed",
                  "a late heartbeat from before a restart is accepted because only its sequence number is compared",
                  "heartbeats.trusts_fresh_heartbeats", "invented for Orrery, not taken from a bug report"}),
+      replacing("WatcherRules::time_to_next_beat",
+                {"heartbeats.beats_too_often", "a node sends two heartbeats per interval",
+                 "heartbeats.bounded_messages", "invented for Orrery, not taken from a bug report"}),
   };
 }
 

@@ -33,6 +33,7 @@ enum class SwimMutant : std::uint8_t {
   denial_not_written,
   list_requested_once,
   joins_through_one_node,
+  probes_without_pause,
 };
 
 class MutatedMemberRules final : public MemberRules {
@@ -46,6 +47,7 @@ class MutatedMemberRules final : public MemberRules {
   bool is_ack_for(const Probe& probe, NodeId from, const Ack& ack) const override {
     return on(SwimMutant::any_ack_counts) ? from == probe.subject : MemberRules::is_ack_for(probe, from, ack);
   }
+  bool probes_again_on_ack() const override { return on(SwimMutant::probes_without_pause); }
   bool needs_indirect_probes(const Probe& probe) const override {
     return !on(SwimMutant::helpers_not_asked) && MemberRules::needs_indirect_probes(probe);
   }
@@ -230,6 +232,9 @@ std::shared_ptr<const MemberRules> member_rules_with(std::uint64_t mutants) {
                 {"swim.joins_through_one_node",
                  "a joining node contacts only the first initial member, even if that one is gone",
                  "swim.joins_complete", "invented for Orrery, not taken from a bug report"}),
+      replacing("MemberRules::probes_again_on_ack",
+                {"swim.probes_without_pause", "a member begins its next period as soon as a probe is answered",
+                 "swim.bounded_messages", "violates a rule in SWIM, section 3.1: one probe per period"}),
   };
 }
 

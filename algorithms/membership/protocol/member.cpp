@@ -141,6 +141,7 @@ void Member::on(Context& context, NodeId from, const Ack& ack) {
     state.probe.answered = true;
     change_health(-1);
     context.cancel_timer(timers::ping);
+    if (rules().probes_again_on_ack()) tick(context);
     return;
   }
   const auto relay = std::find_if(state.relays.begin(), state.relays.end(),

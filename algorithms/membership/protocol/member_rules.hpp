@@ -25,6 +25,8 @@ class MemberRules {
   [[nodiscard]] virtual bool is_ack_for(const Probe& probe, NodeId from, const Ack& ack) const {
     return from == probe.subject && ack.number == probe.number;
   }
+  /// 3.1: one probe per period, however soon it is answered, keeps a member's load constant.
+  [[nodiscard]] virtual bool probes_again_on_ack() const { return false; }
   /// 3.1: one lost message or one bad link must not cause a suspicion.
   [[nodiscard]] virtual bool needs_indirect_probes(const Probe& probe) const {
     return probe.subject != no_node && !probe.answered;

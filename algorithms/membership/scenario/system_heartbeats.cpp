@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/membership/invariants/heartbeat_claims.hpp"
+#include "algorithms/membership/invariants/work.hpp"
 #include "algorithms/membership/mutants/heartbeat_mutants.hpp"
 #include "algorithms/membership/protocol/heartbeat_messages.hpp"
 #include "algorithms/membership/protocol/heartbeat_options.hpp"
@@ -62,10 +63,11 @@ Parts bind_heartbeats(const SystemSetup& setup) {
   const std::shared_ptr<const HeartbeatConfig> shared = config;
   parts.server = [shared](NodeId) { return std::make_unique<Watcher>(shared); };
   parts.client = [](NodeId) { return std::make_unique<Idle>(); };
-  parts.judges = [shared] {
+  parts.judges = [shared, budget = heartbeat_budget(shared)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_heartbeat_judge(shared));
     judges.push_back(make_heartbeat_reference_judge(shared));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   return parts;
@@ -130,6 +132,7 @@ Parts bind_heartbeats(const SystemSetup& setup) {
   BundleSpec bundle{"heartbeats", {}};
   for (const ClaimInfo& info : heartbeat_claim_infos()) bundle.claims.emplace_back(info.name);
   for (const ClaimInfo& info : heartbeat_rule_infos()) bundle.claims.emplace_back(info.name);
+  bundle.claims.emplace_back(heartbeat_work_claim.name);
   system.main_claims = {"heartbeats.accuracy"};
   system.main_measures = {"heartbeats.detection", "heartbeats.mistakes", "heartbeats.suspicions",
                           "heartbeats.suspicion_duration"};

@@ -6,6 +6,7 @@
 
 #include "algorithms/membership/invariants/swim_claims.hpp"
 #include "algorithms/membership/invariants/swim_liveness.hpp"
+#include "algorithms/membership/invariants/work.hpp"
 #include "algorithms/membership/mutants/swim_mutants.hpp"
 #include "algorithms/membership/protocol/facts.hpp"
 #include "algorithms/membership/protocol/member.hpp"
@@ -61,11 +62,12 @@ Parts bind_swim(const SystemSetup& setup) {
   parts.server = [shared](NodeId node) { return std::make_unique<Member>(shared, node); };
   parts.added = parts.server;
   parts.client = [](NodeId) { return std::make_unique<Operator>(); };
-  parts.judges = [shared] {
+  parts.judges = [shared, budget = swim_budget(shared)] {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_swim_judge(shared));
     judges.push_back(make_swim_reference_judge(shared));
     judges.push_back(make_join_checker(shared));
+    judges.push_back(make_budget_checker(budget));
     return judges;
   };
   return parts;
@@ -188,6 +190,7 @@ Parts bind_swim(const SystemSetup& setup) {
   BundleSpec bundle{"swim", {}};
   for (const auto infos : {swim_claim_infos(), swim_rule_infos(), join_claim_infos()})
     for (const ClaimInfo& info : infos) bundle.claims.emplace_back(info.name);
+  bundle.claims.emplace_back(swim_work_claim.name);
   system.main_claims = {"swim.completeness", "swim.accuracy"};
   system.main_measures = {"swim.declared_dead", "swim.suspicions", "swim.false_suspicions", "swim.false_positives",
                           "swim.messages_per_member_period"};

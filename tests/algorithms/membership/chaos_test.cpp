@@ -34,15 +34,17 @@ TEST_CASE("chaos of heartbeats breaks nothing, judges everything and reaches wha
 TEST_CASE("chaos finds every mutant of SWIM, and every claim that can fall falls") {
   NEEDS(need::no_sanitizer());
   CHECK(swarm::finds(swim_swarm, rules::of_harm(membership::swim_mutant_specs(), membership::swim_rule_infos())) ==
-        std::set<std::string>{"swim.accuracy", "swim.asks_helpers", "swim.completeness", "swim.dissemination",
-                              "swim.incarnation_by_owner", "swim.incarnation_grows", "swim.joins_complete",
-                              "swim.news_only_newer", "swim.refutes", "swim.round_robin", "swim.suspicion_first"});
+        std::set<std::string>{"swim.accuracy", "swim.asks_helpers", "swim.bounded_messages", "swim.completeness",
+                              "swim.dissemination", "swim.incarnation_by_owner", "swim.incarnation_grows",
+                              "swim.joins_complete", "swim.news_only_newer", "swim.refutes", "swim.round_robin",
+                              "swim.suspicion_first"});
 }
 TEST_CASE("chaos finds every mutant of heartbeats, and every claim that can fall falls") {
   NEEDS(need::no_sanitizer());
   CHECK(swarm::finds(heartbeats_swarm,
                      rules::of_harm(membership::heartbeat_mutant_specs(), membership::heartbeat_rule_infos())) ==
-        std::set<std::string>{"heartbeats.accuracy", "heartbeats.completeness", "heartbeats.outage_not_learned"});
+        std::set<std::string>{"heartbeats.accuracy", "heartbeats.bounded_messages", "heartbeats.completeness",
+                              "heartbeats.outage_not_learned"});
 }
 
 }  // namespace membership_chaos_test
