@@ -1,6 +1,8 @@
 // Roles come from the system's own declaration, so this code is independent of any algorithm.
 #include "tools/engine/signature/failure_signature.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "sim/trace/reading.hpp"
@@ -34,9 +36,12 @@ std::vector<std::string> without_mark(std::vector<std::string> signature) {
 SignatureObserver::SignatureObserver(const sim::Plan& plan) : plan_(plan), places_(plan.nodes.size()) {}
 
 std::string SignatureObserver::role_of(const sim::World& world, NodeId node) const {
-  if (!plan_.nodes[node.value].server) return std::string(client_role);
+  const sim::NodeSetup& setup = plan_.nodes[node.value];
+  const auto group = std::ranges::find(plan_.system->added, setup.group, &AddedNodes::name);
+  const bool is_client = group == plan_.system->added.end() ? !setup.server : group->runs_commands;
+  if (is_client) return std::string(client_role);
   const RoleSpec* const role = trace::role_of(*plan_.system, world.node(node).face);
-  return role == nullptr ? "" : role->name;
+  return role == nullptr ? setup.group : role->name;
 }
 
 void SignatureObserver::on_send(const sim::World&, sim::SendId send, sim::Link, const Message&, sim::SendId copy_of) {

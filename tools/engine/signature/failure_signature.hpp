@@ -15,7 +15,7 @@
 
 namespace orrery::campaign {
 
-/// The role of every node that is not a server.
+/// The role of clients and jobs. Any other node has a role of its system, or else the name of its group: `coordinator`.
 inline constexpr std::string_view client_role = "client";
 
 /// Begins the last part of a signature that quotes a program's output (Remarks::signature).

@@ -9,4 +9,5 @@ tool_tests += files(
   'resume_test.cpp',
   'same_cause_test.cpp',
   'seeds_test.cpp',
+  'signature_test.cpp',
 )
