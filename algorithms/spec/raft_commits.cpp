@@ -35,6 +35,22 @@ bool may_be_committed(const RaftStep& step, std::uint64_t index) {
   });
 }
 
+/// Half of an even number of voters meets every majority of them, and so is enough to commit, as with Ra's
+/// `flexible_quorum`. That holds only while no other configuration can elect a leader: the voters must be committed,
+/// and so must an entry of the leader's term, which overrides the changes of earlier leaders.
+bool is_safe_on_half(const RaftStep& step, const RaftSupport& copies, const LoggedEntry& entry) {
+  const std::uint64_t commit = step.before.commit;
+  return copies.meets_every_quorum() && copies.voters.old.empty() && commit > 0 &&
+         commit >= step.after().voters_index_max && step.server.term_at(commit).value_or(entry.term) == entry.term;
+}
+
+/// Whether a leader has put a snapshot of its own term after the end of its log, as hashicorp/raft does to restore a
+/// backup. That compacts nothing, and is replicated like a new entry.
+bool restores_backup(const RaftStep& step, std::uint64_t base) {
+  return step.stayed_leader() && step.before.has_log && base > step.last_before && !step.server.log().contains(base) &&
+         step.record.base_term && step.record.base_term == step.after().term;
+}
+
 /// A server that reports no `base` may have installed a snapshot unseen.
 void check_commit_within_log(const RaftStep& step) {
   if (!step.record.commit || !step.after().has_log) return;
@@ -145,7 +161,8 @@ void RaftCommits::check_leaders_commit(const RaftStep& step, std::uint64_t index
                {.events = {step.after().events.role, entry.event}, .index = index},
                "leads term {}, and commits entry {} of term {} by counting replicas", *term, index, entry.term);
   // If the record also changes the voters, either configuration may have committed the entry.
-  bool is_safe = step.before.voters == step.after().voters ? copies.is_quorum() : copies.meets_every_quorum();
+  bool is_safe = step.before.voters == step.after().voters ? copies.is_quorum() || is_safe_on_half(step, copies, entry)
+                                                           : copies.meets_every_quorum();
   // Some libraries count an entry under the configuration that it was appended in.
   if (const auto former = former_voters_.find(step.step.node);
       !is_safe && former != former_voters_.end() && index <= former->second.last_index)
@@ -186,7 +203,7 @@ void RaftCommits::check_new_leader(const RaftStep& step) const {
              *term, index, committed.node);
 }
 
-void RaftCommits::check_snapshot(const RaftStep& step) const {
+void RaftCommits::check_snapshot(const RaftStep& step) {
   const std::uint64_t base = step.record.base.value_or(0);
   if (const auto found = committed_.find(base); step.record.base_term && found != committed_.end())
     step.check(RaftRule::snapshot_is_committed, found->second.value.term == *step.record.base_term,
@@ -196,7 +213,9 @@ void RaftCommits::check_snapshot(const RaftStep& step) const {
   // A new cluster may start from a snapshot.
   if (base <= step.base_before || !step.before.role || !step.server.keys().commit || step.cluster.leaders.all().empty())
     return;
-  step.check(RaftRule::snapshot_is_committed, base <= step.after().commit || may_be_committed(step, base),
+  if (restores_backup(step, base)) backups_.insert(base);
+  step.check(RaftRule::snapshot_is_committed,
+             base <= step.after().commit || backups_.contains(base) || may_be_committed(step, base),
              {.events = {step.after().events.commit, step.server.log_event()}, .index = base, .reason = "uncommitted"},
              "has a snapshot up to entry {}, which is not committed", base);
 }
@@ -217,6 +236,7 @@ void RaftCommits::recall(Remembered& memory) const {
   for (const auto& [node, former] : former_voters_)
     if (former.voters)
       memory.note_values("former voters", node, former.voters->current, former.voters->old, former.last_index);
+  for (const std::uint64_t index : backups_) memory.note_values("backup", index);
   memory.note_values("committed in", committed_in_);
   if (voters_) memory.note_values("committing voters", voters_->current, voters_->old);
 }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "algorithms/process/exploring.hpp"
@@ -37,7 +38,7 @@ class RaftCommits {
   void check_leaders_commit(const RaftStep& step, std::uint64_t index, const LoggedEntry& entry) const;
   void check_followers_commit(const RaftStep& step, std::uint64_t index, const LoggedEntry& entry) const;
   void check_new_leader(const RaftStep& step) const;
-  void check_snapshot(const RaftStep& step) const;
+  void check_snapshot(const RaftStep& step);
   void check_digest(const RaftStep& step);
 
   std::map<std::uint64_t, FirstReport<LoggedEntry>> committed_;  // by index
@@ -45,6 +46,7 @@ class RaftCommits {
   std::map<std::uint64_t, FirstReport<std::string>> digests_;    // by applied index
   std::map<NodeId, std::uint64_t> compared_;  // up to where each server's committed entries have been checked
   std::map<NodeId, FormerVoters> former_voters_;
+  std::set<std::uint64_t> backups_;   // the indexes at which leaders have restored one
   std::optional<RaftVoters> voters_;  // of the leader that committed last
 };
 

@@ -189,6 +189,58 @@ TEST_CASE_FIXTURE(RaftScript, "raft records: an entry may commit under the voter
   CHECK(violated() == "raft.quorum_log");
 }
 
+TEST_CASE_FIXTURE(RaftScript, "raft records: half of the voters can commit, unless other voters could elect a leader") {
+  report(n1, {.role = leader, .voters = Ids{"n1", "n2"}});
+  std::string expected = "raft.quorum_log";
+  std::uint64_t last = 2;
+  SUBCASE("the voters and an entry of this term are committed") {
+    report(n1, {.role = leader, .commit = 1});
+    append(n1, leader, 2, {{1, "b"}});
+    expected = "";
+  }
+  SUBCASE("only an entry of an earlier term is") {
+    report(n1, {.role = leader, .commit = 1});
+    report(n1, {.role = leader, .term = 2, .from = 2, .entries = {{2, "b"}}});
+  }
+  SUBCASE("nothing is") { append(n1, leader, 2, {{1, "b"}}); }
+  SUBCASE("a change of voters is not") {
+    report(n1, {.role = leader, .commit = 1});
+    report(n1, {.role = leader, .from = 2, .entries = {{1, "add"}}, .voters = Ids{"n1", "n2", "n3"}});
+    append(n2, follower, 2, {{1, "add"}});
+    report(n1, {.role = leader, .commit = 2});
+    report(n1, {.role = leader, .from = 3, .entries = {{1, "remove"}}, .voters = Ids{"n1", "n3"}});
+    last = 3;
+  }
+  REQUIRE(violated() == "");
+  report(n1, {.role = leader, .commit = last});
+  CHECK(violated() == expected);
+}
+
+TEST_CASE_FIXTURE(RaftScript, "raft records: a leader may restore a backup after the end of its log") {
+  SUBCASE("its followers install it") {
+    report(n1, {.role = leader, .base = 5, .base_term = 1, .applied = 5});
+    report(n2, {.role = follower, .base = 5, .base_term = 1, .applied = 5});
+    CHECK(violated() == "");
+  }
+  SUBCASE("another leader commits an entry there") {
+    report(n1, {.role = leader, .base = 2, .base_term = 1});
+    report(n2, {.role = leader, .term = 2, .from = 2, .entries = {{2, "b"}}});
+    report(n3, {.role = follower, .term = 2, .from = 2, .entries = {{2, "b"}}});
+    report(n2, {.role = leader, .commit = 2});
+    REQUIRE(violated() == "");
+    report(n1, {.role = follower, .term = 2, .base = 2, .base_term = 1});
+    CHECK(violated() == "raft.snapshot_is_committed");
+  }
+  SUBCASE("a follower may not") {
+    report(n2, {.role = follower, .base = 2, .base_term = 1});
+    CHECK(violated() == "raft.snapshot_is_committed uncommitted");
+  }
+  SUBCASE("a snapshot within the log is none") {
+    report(n1, {.role = leader, .from = 2, .entries = {{1, "b"}}, .base = 2, .base_term = 1});
+    CHECK(violated() == "raft.snapshot_is_committed uncommitted");
+  }
+}
+
 TEST_CASE_FIXTURE(RaftScript, "raft records: applied, committed and last index are in order") {
   const auto sent = append(n1, leader, 2, {{1, "b"}});
   SUBCASE("a commit index beyond every log") {

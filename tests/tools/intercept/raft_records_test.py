@@ -65,12 +65,25 @@ ADVICE: dict[str, tuple[str, Callable[[dict], None]]] = {
                         edit_script("n2.sh", lambda line: line.replace('0, "entries": [[2', '2, "entries": [[2'))),
     "kraft-follower": ("raft.vote_once", edit_script("n2.sh", lambda line: line.replace(', "vote": -1', ""))),
     "etcd-async-candidate": ("raft.monotonic_term",
-                             edit_script("node.py", lambda line: line.replace(", 'term': 2, 'vote': 'n1'", ""))),
+                             edit_script("node.py", lambda line: "" if "'candidate'" in line else line)),
 }
+
+History = list[tuple[str, dict]]
+
+
+def first_term(count: int) -> History:
+    """n1 leads term 1, and has committed the one entry that all servers have."""
+    entry = {"term": 1, "vote": "n1", "commit": 0, "base": 0, "from": 1, "entries": [[1, "noop"]]}
+    followers = [(f"n{i}", {"raft": "follower", **entry}) for i in range(2, count + 1)]
+    return [*followers, ("n1", {"raft": "leader", **entry}), ("n1", {"raft": "leader", "commit": 1})]
+
+
+def appended(node: str, role: str, term: int = 1) -> tuple[str, dict]:
+    return node, {"raft": role, "from": 2, "entries": [[term, "put"]]}
 
 
 class RaftRecords(ScenarioRuns):
-    def violations(self, target: object, status: int) -> list[dict]:
+    def violations(self, target: object, status: int | None) -> list[dict]:
         printed = self.call("run", str(target), "--json", status=status)
         return json.JSONDecoder().raw_decode(printed)[0]["results"][0]["violations"]
 
@@ -98,6 +111,51 @@ class RaftRecords(ScenarioRuns):
                 follow_advice(scenario)
                 (self.directory / "s.json").write_text(json.dumps(scenario))
                 self.assertEqual(self.violations("s.json", 0), [])
+
+    def violated_by(self, history: History, *excluded: str) -> list[str]:
+        """Each node prints its records of the history, which are 100 ms apart."""
+        scripts: dict[str, list[str]] = {node: [] for node, _ in sorted(history, key=lambda each: each[0])}
+        for node, record in history:
+            for name, script in scripts.items():
+                script.append("sleep 0.1" + (f"; echo '{json.dumps(record)}'" if name == node else ""))
+        (self.directory / "s.json").write_text(json.dumps({
+            "name": "history", "duration": "3s", "check": ["programs", *(f"!{rule}" for rule in excluded)],
+            "system": {"kind": "programs", "nodes": {node: f"sh {node}.sh" for node in scripts},
+                       "files": {f"{node}.sh": [*script, "sleep 99"] for node, script in scripts.items()}}}))
+        return [each["claim"] for each in self.violations("s.json", None)]
+
+    def test_ra_commits_on_half_of_four_voters(self) -> None:
+        commit = ("n1", {"raft": "leader", "commit": 2})
+        sent = [*first_term(4), appended("n1", "leader")]
+        self.assertEqual(self.violated_by([*sent, appended("n4", "follower"), commit]), [])
+        self.assertEqual(self.violated_by([*sent, commit]), ["raft.quorum_log"])
+
+    def test_hashicorp_restores_a_backup(self) -> None:
+        backup = {"base": 40, "base_term": 1, "applied": 40}
+        self.assertEqual(self.violated_by([*first_term(5), ("n1", {"raft": "leader", **backup}),
+                                           ("n4", {"raft": "follower", **backup})]), [])
+
+    @slow
+    def test_a_leader_whose_term_is_unsaved_prints_nothing(self) -> None:
+        votes = [(node, {"raft": "follower", "term": 2, "vote": "n3"}) for node in ("n1", "n2")]
+        elected = [*first_term(3), *votes]
+        saved = ("n3", {**appended("n3", "leader", 2)[1], "term": 2, "vote": "n3"})
+        self.assertIn("raft.election_safety", self.violated_by([*elected, appended("n3", "leader", 2), saved]))
+        committed = [appended("n1", "follower", 2), appended("n2", "follower", 2),
+                     ("n2", {"raft": "follower", "commit": 2})]
+        self.assertEqual(self.violated_by([*elected, *committed, saved]), [])
+
+    @slow
+    def test_the_rules_that_are_stricter_than_the_tla_specification_can_be_excluded(self) -> None:
+        acknowledged = [*first_term(3), appended("n1", "leader"), appended("n3", "follower"),
+                        ("n1", {"raft": "leader", "commit": 2, "match": {"n3": 2}, "next": {"n3": 3}})]
+        for rule, lowered in (("raft.next_above_match", {"next": {"n3": 2}}),  # hashicorp/raft, on a storage error
+                              ("raft.monotonic_match_index", {"match": {"n3": 1}, "next": {"n3": 2}}),
+                              ("raft.monotonic_commit_index", {"commit": 1})):
+            with self.subTest(rule):
+                history = [*acknowledged, ("n1", {"raft": "leader", **lowered})]
+                self.assertEqual(self.violated_by(history), [rule])
+                self.assertEqual(self.violated_by(history, rule), [])
 
     def test_a_vote_for_0_is_none_unless_a_server_has_that_id(self) -> None:
         records = ({"raft": "follower", "id": 1, "term": 1, "vote": vote} for vote in (0, 2))
