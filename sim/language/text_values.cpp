@@ -96,10 +96,25 @@ class Cursor {
          position_);
   }
 
+  /// Fails at a comma between digits, as in `1,5s`, unless it may separate arguments.
+  void refuse_comma() const {
+    const std::string_view rest = text_.substr(position_);
+    if (!rest.starts_with(',') || text_.contains("tail(")) return;
+    const std::size_t digits = std::min(rest.find_first_not_of("0123456789", 1), rest.size()) - 1;
+    if (digits == 0) return;
+    const auto with = [&](std::string_view mark) {
+      return fmt::format("\"{}{}{}\"", text_.substr(0, position_), mark, rest.substr(1));
+    };
+    fail(fmt::format("a number must not contain a comma; did you mean {}{}?", with("."),
+                     digits == 3 ? " or " + with("") : ""),
+         position_);
+  }
+
   /// No unit is called `name`, which stands here.
   [[noreturn]] void fail_unit(std::string_view name, std::size_t begin, std::span<const SpelledUnit> units) const {
     const std::string_view number = text_.substr(begin, position_ - begin);
     if (name.empty()) {
+      refuse_comma();
       const bool blank = !at_end() && text_[position_] == ' ';
       fail(fmt::format("{} {}; expected {}", blank ? "remove the space after" : "a unit is missing after", number,
                        expected_),
@@ -291,6 +306,7 @@ IntegerRange parse_integer_range(std::string_view text) {
 Rate parse_rate(std::string_view text) {
   Cursor cursor(text, kRateExpected);
   const Decimal number = cursor.decimal();
+  cursor.refuse_comma();
   cursor.require("/");
   std::int64_t per = cursor.unit(kTimes, 0);
   cursor.require_end();

@@ -258,6 +258,7 @@ class ClaimsBinder {
     const std::string meant = in_the_family(name);
     for (const Binding::KnownClaim& claim : binding_.claims)
       if (claim.name == name || claim.name == meant) return into.by_name.insert(claim.name), void();
+    if (binding_.claims.empty() && !read_.errors().empty()) return;  // an earlier error has left them unknown
     read_.fail(where, fmt::format("unknown property or property group \"{}\"", name),
                sim::nearest(name, names_).value_or(""));
   }

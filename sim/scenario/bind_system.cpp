@@ -369,7 +369,7 @@ class SystemBinder {
 
   /// Options that contradict each other are known to the system alone; so are its claims.
   void ask_the_system() {
-    if (plan_.system_setup.servers.empty()) return;
+    if (plan_.system_setup.servers.empty()) return learn_default_claims();
     const JsonValue& system = *given(binding_.root, "system");
     try {
       learn_claims(plan_.system_setup);
@@ -414,7 +414,7 @@ class SystemBinder {
       binding_.claims.push_back({std::string(linearizable_claim.name), linearizable_claim.kind});
   }
 
-  /// The system as it comes, so that a wrong option is one error, and not one more for each claim that is named.
+  /// The system as it comes, so that a wrong option or node name causes no error for each property that is named.
   void learn_default_claims() {
     try {
       learn_claims(standard_setup(binding_.system));

@@ -55,6 +55,28 @@ bool tell_meant_system(JsonValue& root, std::span<const System* const> systems, 
   return true;
 }
 
+/// The object that a key belongs in, if that is not the top level; otherwise empty.
+std::string_view object_with_key(std::string_view key, const System& system) {
+  if (find_keyword(top_level_keys(), key) != nullptr) return "";
+  if (find_keyword(system_keys(), key) != nullptr || std::ranges::contains(system.options, key, &OptionSpec::name))
+    return "system";
+  for (const KeyTable& table : key_tables())
+    if (has_word("network disk clock", table.path) && find_keyword(table.keys, key) != nullptr) return table.path;
+  return "";
+}
+
+/// Reports the top-level keys that belong in an object below it, and removes them.
+void report_misplaced_keys(JsonValue& root, const System& system, const Reader& read) {
+  std::vector<std::string> misplaced;
+  for (const JsonMember& member : std::as_const(root.members))
+    if (const std::string_view object = object_with_key(member.key, system); !object.empty()) {
+      read.fail(member, fmt::format(R"(the key "{}" belongs in "{}")", member.key, object),
+                fmt::format("{}.{}", object, member.key));
+      misplaced.push_back(member.key);
+    }
+  for (const std::string& key : misplaced) root.members.erase(key);
+}
+
 struct Bound {
   std::optional<sim::Plan> plan;  // nothing if there were errors
   const System* system = nullptr;
@@ -153,6 +175,7 @@ Bound bind_document(const Document& document, const std::string& file, std::span
     read.check_keys(own.root, top_level_keys());
     for (const ScenarioError& error : about_system.errors()) errors.add(error);
   } else {
+    report_misplaced_keys(own.root, *result.system, read);
     if (options.before_binding) options.before_binding(*result.system);
     std::vector<Obligation> generated;
     if (!complete_document(own.root, *result.system, choices, read, generated)) return {};

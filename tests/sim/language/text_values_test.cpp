@@ -54,6 +54,8 @@ TEST_CASE("a duration that can't be read is refused with what was expected, and 
   const std::string expected = "expected a duration such as 5ms (units ns us ms s m h)";
   CHECK(duration("") == "0: " + expected + ", found the end");
   CHECK(duration("5") == "1: a unit is missing after 5; " + expected);
+  CHECK(duration("1,5s") == R"(1: a number must not contain a comma; did you mean "1.5s"?)");
+  CHECK(duration("1,500ms") == R"(1: a number must not contain a comma; did you mean "1.500ms" or "1500ms"?)");
   CHECK(duration("5 ms") == "1: remove the space after 5; " + expected);
   CHECK(duration("5min") == "1: unknown unit \"min\"; " + expected + "; did you mean \"5m\"?");
   CHECK(duration("5ms ") == "3: " + expected + ", found \" \"");

@@ -97,6 +97,20 @@ TEST_CASE("all errors of a file are told together, in the order of their places"
         "x.json:8:3: /sead: unknown key \"sead\"; did you mean \"seed\"?");
 }
 
+TEST_CASE("invalid node names cause no errors about properties that exist") {
+  const std::string errors = trouble_of(
+      R"({"name": "x", "duration": "1s", "system": {"kind": "echo", "nodes": ["a-1"]}, "check": ["echo.remembers"]})");
+  CHECK(errors.contains("is not a valid name"));
+  CHECK_FALSE(errors.contains("unknown property"));
+}
+
+TEST_CASE("a key at the top level that belongs in an object is shown there") {
+  CHECK(trouble_among_lamps(document_of(R"("nodes": 3, "bulbs": 2, "loss": 0.1)")) ==
+        "x.json:2:1: /nodes: the key \"nodes\" belongs in \"system\"; did you mean \"system.nodes\"?\n"
+        "x.json:2:13: /bulbs: the key \"bulbs\" belongs in \"system\"; did you mean \"system.bulbs\"?\n"
+        "x.json:2:25: /loss: the key \"loss\" belongs in \"network\"; did you mean \"network.loss\"?");
+}
+
 TEST_CASE("an error that every variant has is told once") {
   CHECK(trouble_of(R"({"name": "x", "duration": "1s", "system": {"kind": "lamp", "bulbs": 99},
 "variants": {"a": {}, "b": {"seed": 5}, "c": {"system.bulbs": 77}}, "sweep": {"runs": [1, 2, 3]}})") ==
