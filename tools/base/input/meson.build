@@ -28,6 +28,7 @@ node_list_sources = files(
   'node_forms.cpp',
   'nodes.cpp',
   'table.cpp',
+  'yaml.cpp',
 )
 variables_sources = files(
   'scenario_variables.cpp',

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/language/words.hpp"
-#include "tools/intercept/compose/yaml.hpp"
+#include "tools/base/input/yaml.hpp"
 
 namespace orrery::tools {
 namespace {

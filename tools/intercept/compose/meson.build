@@ -20,6 +20,5 @@ compose_sources = files(
   'service.cpp',
   'service_keys.cpp',
   'values.cpp',
-  'yaml.cpp',
   has_programs ? 'service_images.cpp' : 'no_service_images.cpp',
 )

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "sim/scenario/json_document.hpp"
+#include "tools/base/input/yaml.hpp"
 #include "tools/intercept/compose/references.hpp"
-#include "tools/intercept/compose/yaml.hpp"
 
 namespace orrery::tools {
 

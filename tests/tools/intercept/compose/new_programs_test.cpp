@@ -16,7 +16,7 @@
 #include "tools/base/input/files.hpp"
 #include "tools/base/input/formatting.hpp"
 #include "tools/base/input/needed_programs.hpp"
-#include "tools/intercept/compose/yaml.hpp"
+#include "tools/base/input/yaml.hpp"
 
 namespace orrery::tools::new_programs_test {
 namespace {

@@ -1,6 +1,6 @@
 // libyaml checks the syntax and produces events. Nested values are read recursively, with a depth limit that protects
 // the stack.
-#include "tools/intercept/compose/yaml.hpp"
+#include "tools/base/input/yaml.hpp"
 
 #include <algorithm>
 #include <array>
