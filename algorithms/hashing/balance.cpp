@@ -2,11 +2,29 @@
 #include "algorithms/hashing/balance.hpp"
 
 #include <algorithm>
+#include <map>
+#include <numeric>
+#include <string_view>
+#include <utility>
 
 #include "algorithms/process/ensure.hpp"
 #include "algorithms/process/math.hpp"
 
 namespace orrery::hashing {
+namespace {
+
+/// The members of each zone. One without a zone is alone in its own.
+std::vector<std::vector<Slot>> slots_by_zone(const Members& members) {
+  std::map<std::pair<std::string_view, Slot>, std::vector<Slot>> by_name;
+  for (const Slot slot : members.live())
+    by_name[{members[slot].zone, members[slot].zone.empty() ? slot : 0}].push_back(slot);
+  std::vector<std::vector<Slot>> zones;
+  zones.reserve(by_name.size());
+  for (auto& [name, slots] : by_name) zones.push_back(std::move(slots));
+  return zones;
+}
+
+}  // namespace
 
 Balance balance_of(const Members& members, std::span<const std::uint64_t> loads) {
   ENSURE(loads.size() >= members.slots());
@@ -41,6 +59,45 @@ double moved_share(std::span<const Slot> before, std::span<const Slot> after) {
   std::uint64_t moved = 0;
   for (std::size_t i = 0; i < before.size(); ++i) moved += before[i] == after[i] ? 0U : 1U;
   return static_cast<double>(moved) / static_cast<double>(before.size());
+}
+
+std::vector<double> ideal_shares(const Members& members, std::uint32_t replicas) {
+  ENSURE(members.count() > 0 && replicas > 0);
+  const std::uint32_t copies = std::min(replicas, members.count());
+  const std::vector<std::vector<Slot>> zones = slots_by_zone(members);
+  std::vector<double> shares(members.slots());
+  // Gives each member all keys for every `full_weight` of its weight, within the limits. Returns the copies per key.
+  const auto fill = [&](double full_weight) {
+    for (const std::vector<Slot>& zone : zones) {
+      double weight = 0;
+      double held = 0;
+      for (const Slot slot : zone) {
+        weight += members[slot].weight;
+        held += shares[slot] = std::min(1.0, members[slot].weight / full_weight);
+      }
+      // A zone has at most one copy of a key if there are enough zones, and otherwise at least one.
+      if (zones.size() >= copies ? held > 1 : held < 1)
+        for (const Slot slot : zone) shares[slot] = members[slot].weight / weight;
+    }
+    return std::accumulate(shares.begin(), shares.end(), 0.0);
+  };
+  double high = members.weight_sum();
+  double low = copies == 1 ? high : 0;
+  for (double middle = std::midpoint(low, high); middle > low && middle < high; middle = std::midpoint(low, high))
+    (fill(middle) >= copies ? low : high) = middle;
+  fill(high);
+  return shares;
+}
+
+double ideal_moved_share(const Members& before, const Members& after, std::uint32_t replicas) {
+  const std::vector<double> old_shares = ideal_shares(before, replicas);
+  const std::vector<double> new_shares = ideal_shares(after, replicas);
+  double gained = 0;
+  for (const Slot slot : after.live()) {
+    const std::optional<Slot> old = before.find(after[slot].name);
+    gained += std::max(0.0, new_shares[slot] - (old ? old_shares[*old] : 0));
+  }
+  return gained / std::min(replicas, after.count());
 }
 
 double chi_square_limit(std::uint32_t degrees, double z) {

@@ -29,6 +29,15 @@ struct Balance {
 /// REQUIRES: equal sizes.
 [[nodiscard]] double moved_share(std::span<const Slot> before, std::span<const Slot> after);
 
+/// By slot, the fraction of all keys that each member would have a copy of in the most even placement: in proportion
+/// to its weight, as far as that is possible with each key's replicas on different members and zones (see ReplicaWalk).
+/// REQUIRES: there are members, and replicas > 0.
+[[nodiscard]] std::vector<double> ideal_shares(const Members& members, std::uint32_t replicas);
+
+/// The fraction of the copies after a change that must be new on their members, if the placement is ideal both before
+/// and after it. Members are matched by name. REQUIRES: as ideal_shares(), for both.
+[[nodiscard]] double ideal_moved_share(const Members& before, const Members& after, std::uint32_t replicas);
+
 /// What chi-square exceeds with the probability that a standard normal exceeds `z` (3.09: one in a thousand), for keys
 /// that choose independently and fairly: d (1 - 2 / 9d + z sqrt(2 / 9d))^3 (Wilson, Hilferty: The distribution of
 /// chi-square, PNAS 1931), within a few percent of the true quantile. REQUIRES: degrees > 0.

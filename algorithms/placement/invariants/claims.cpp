@@ -459,8 +459,9 @@ void PlacementJudge::judge_replicas(const Moment& moment) const {
     const std::string& zone = members[slot].zone;
     zone_of[slot] = zones.try_emplace({zone, zone.empty() ? slot : 0}, zones.size()).first->second;
   }
-  const std::size_t wanted = std::min<std::size_t>(config_->options.replicas, members.count());
-  std::vector<hashing::Slot> slots(config_->options.replicas);
+  // A single copy would show nothing of the order in which replicas are chosen.
+  std::vector<hashing::Slot> slots(config_->options.replicas > 1 ? config_->options.replicas : 3);
+  const std::size_t wanted = std::min<std::size_t>(slots.size(), members.count());
   // For each node and zone, the last key that had a replica there.
   std::vector<std::optional<std::uint32_t>> last_on_node(members.slots());
   std::vector<std::optional<std::uint32_t>> last_in_zone(zones.size());

@@ -20,7 +20,7 @@ namespace orrery::placement {
 struct DirectoryFace {
   std::uint64_t epoch = 0;
   std::uint64_t members = 0;
-  std::uint64_t moved = 0;  ///< keys, by the last change
+  std::uint64_t moved = 0;  ///< keys that got a new owner in the last change
   ORRERY_DESCRIBE(DirectoryFace, epoch, members, moved);
 };
 
@@ -82,13 +82,20 @@ class Directory final : public ProcessOf<Directory, DirectoryWire> {
   [[nodiscard]] std::string carry_out(const Message& command);
   void apply(const Change& change);
   void find_owners();
+  void find_copies(const std::vector<NodeId>& nodes, const std::vector<hashing::Slot>& bounded_owners);
+  /// Places the keys again after the last change. REQUIRES: there was one.
+  [[nodiscard]] KeysMoved move_keys(const std::vector<NodeOf>& old_members);
+  [[nodiscard]] std::uint64_t copy_count() const;
   void remember(NodeId client, const Carried& answer);
-  void tell(Context& context, const Cow<std::vector<NodeId>>& before, const std::string& what);
+  /// Reports the loads, and sends each node its share. `what` describes the change, if there was one.
+  void tell(Context& context, const std::optional<KeysMoved>& moved, const std::string& what) const;
+  void show_ring(Context& context, const hashing::Ring& ring, const std::string& what) const;
 
   std::shared_ptr<const Config> config_;
   std::optional<hashing::AnyPlacement> placement_;
   std::optional<hashing::BoundedLoads> bounded_;
   std::optional<Change> change_;
+  Cow<std::vector<NodeId>> copies_;  // `replicas` for each request, its owner first; no_node if members are too few
 };
 
 /// A node that holds keys.
@@ -98,7 +105,8 @@ struct HolderFace {
   HolderRole role{};
   std::uint64_t epoch = 0;
   std::uint64_t keys = 0;
-  ORRERY_DESCRIBE(HolderFace, role, epoch, keys);
+  Ratio share{};
+  ORRERY_DESCRIBE(HolderFace, role, epoch, keys, share);
 };
 
 class Holder final : public ProcessOf<Holder, HolderWire> {
@@ -110,7 +118,7 @@ class Holder final : public ProcessOf<Holder, HolderWire> {
     if (share.epoch >= state.epoch) state = share;
   }
   [[nodiscard]] HolderFace face() const {
-    return {state.member ? HolderRole::holder : HolderRole::outside, state.epoch, state.keys};
+    return {state.member ? HolderRole::holder : HolderRole::outside, state.epoch, state.keys, state.share};
   }
   Share state;
 };

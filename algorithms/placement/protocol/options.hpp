@@ -62,7 +62,7 @@ struct Options {
   std::uint32_t probes = 21;
   std::uint32_t capacity = 0;
   std::uint32_t keys = 10'000;
-  std::uint32_t replicas = 3;
+  std::uint32_t replicas = 1;
   Ratio weight{1'000'000'000};
   Ratio bounded_load{};
   Ratio hot_share{};

@@ -22,6 +22,7 @@ std::uint64_t cost_of_key(const Options& options, const SystemSetup& setup) {
   if (options.algorithm == Algorithm::multi_probe) lookup += options.probes / 4;
   if (options.algorithm == Algorithm::rendezvous) lookup += setup.servers.size() / 50;
   if (options.algorithm == Algorithm::rendezvous_weighted) lookup += setup.servers.size() / 10;
+  lookup *= options.replicas;
   return setup.clients.empty() ? lookup : 4 * lookup;  // each change of members places all keys again
 }
 

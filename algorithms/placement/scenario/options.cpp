@@ -34,8 +34,7 @@ namespace orrery::placement {
              1, 1'000'000)
           .cluster_wide()
           .sensible(10, 10'000),
-      option("replicas", &Options::replicas, "replicas per key that are looked up when replica placement is checked", 1,
-             100)
+      option("replicas", &Options::replicas, "how many nodes hold each key; loads and moves count every copy", 1, 100)
           .cluster_wide()
           .sensible(1, 5),
       option("weight", &Options::weight, "a node's weight relative to the others")

@@ -77,21 +77,28 @@ Parts bind(const SystemSetup& setup) {
 [[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   return {
-      titled("moved keys",
-             {"hashing.moved", "keys moved by membership changes", Kind::total, &type_of<KeysMoved>(), "moved"}),
+      titled("moved keys", {"hashing.moved", "keys moved by membership changes, counting each replica", Kind::total,
+                            &type_of<KeysMoved>(), "moved"}),
       titled("keys moved needlessly",
-             {"hashing.moved_elsewhere", "keys that moved neither to the joining node nor from the departing node",
+             {"hashing.moved_elsewhere",
+              "keys that moved neither to the joining node nor from the departing node, counting each replica",
               Kind::total, &type_of<KeysMoved>(), "elsewhere"}),
-      titled("fraction of keys moved", {"hashing.moved_share", "moved keys as a fraction of all keys", Kind::value,
-                                        &type_of<KeysMoved>(), "share"}),
-      titled("fair share of moved keys", {"hashing.fair_share", "the smallest fraction of keys that a change must move",
-                                          Kind::value, &type_of<KeysMoved>(), "fair_share"}),
+      titled("fraction of keys moved",
+             {"hashing.moved_share", "for each change, the fraction of all copies of keys that are new on their nodes",
+              Kind::value, &type_of<KeysMoved>(), "share"}),
+      titled("ideal fraction moved",
+             {"hashing.fair_share",
+              "for each change, the fraction that must move if the load is as even as replicas and zones allow",
+              Kind::value, &type_of<KeysMoved>(), "fair_share"}),
       titled("peak-to-mean load ratio",
-             {"hashing.load_max_over_mean", "the largest key count of any node, divided by the mean", Kind::value,
+             {"hashing.load_max_over_mean", "the most copies of keys on any node, divided by the mean", Kind::value,
               &type_of<KeysPlaced>(), "max_over_mean"}),
       titled("peak load over the fair share",
-             {"hashing.load_max_over_fair", "the largest ratio of a node's key count to its fair share by weight",
+             {"hashing.load_max_over_fair", "the largest ratio of a node's copies of keys to its fair share by weight",
               Kind::value, &type_of<KeysPlaced>(), "max_over_fair"}),
+      titled("lowest load over the fair share",
+             {"hashing.load_min_over_fair", "the smallest ratio of a node's copies of keys to its fair share by weight",
+              Kind::value, &type_of<KeysPlaced>(), "min_over_fair"}),
       titled("refused changes", {"hashing.refused", "membership changes that the algorithm does not support",
                                  Kind::count, &type_of<ChangeRefused>()}),
   };
@@ -101,7 +108,8 @@ std::string silent(const Message&) { return {}; }
 
 FactMeaning meaning_of_move(const Message& m) {
   const auto& keys = *m.as<KeysMoved>();
-  const std::string moved = keys.moved == 1 ? "1 key moves" : "{moved} keys move";
+  const std::string moved = keys.replicas == 1 ? (keys.moved == 1 ? "1 key moves" : "{moved} keys move")
+                                               : (keys.moved == 1 ? "1 copy moves" : "{moved} copies move");
   return FactMeaning::decision(keys.elsewhere == 0 ? moved : moved + ", {elsewhere} of them needlessly");
 }
 
@@ -139,7 +147,11 @@ FactMeaning meaning_of_move(const Message& m) {
   system.facts = {
       {&type_of<KeysPlaced>(), "all keys have been placed", silent},
       {&type_of<KeysMoved>(), "the keys that a membership change moved",
-       [](const Message& m) { return fmt::format("{} keys move", m.as<KeysMoved>()->moved); }, meaning_of_move},
+       [](const Message& m) {
+         const auto& keys = *m.as<KeysMoved>();
+         return fmt::format("{} {} move", keys.moved, keys.replicas == 1 ? "keys" : "copies");
+       },
+       meaning_of_move},
       {&type_of<ChangeRefused>(), "a membership change that the algorithm does not support",
        [](const Message& m) { return "refused: " + m.as<ChangeRefused>()->why; },
        FactMeaning::harm("the change is refused: {why}")},
@@ -160,7 +172,8 @@ FactMeaning meaning_of_move(const Message& m) {
                         .missing = "the members never changed",
                         .remedy = "let a node join or leave",
                         .only_if_named = true}};
-  system.main_measures = {"hashing.load_max_over_fair", "hashing.moved_share", "hashing.moved_elsewhere"};
+  system.main_measures = {"hashing.load_max_over_fair", "hashing.load_min_over_fair", "hashing.moved_share",
+                          "hashing.fair_share", "hashing.moved_elsewhere"};
   system.bundles = {std::move(bundle)};
   system.mutants = mutant_specs();
   system.operations = hashing::operations();

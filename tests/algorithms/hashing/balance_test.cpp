@@ -54,6 +54,23 @@ TEST_CASE("the share that moved") {
   CHECK(moved_share({}, {}) == 0);
 }
 
+TEST_CASE("ideal shares follow the weights as far as replicas and zones allow") {
+  const auto check = [](const std::vector<Member>& members, std::uint32_t replicas, const std::vector<double>& ideal) {
+    const std::vector<double> shares = ideal_shares(Members(members), replicas);
+    for (Slot slot = 0; slot < ideal.size(); ++slot) CHECK(shares[slot] == doctest::Approx(ideal[slot]));
+  };
+  const std::vector<Member> heavy{{"a", "", 6}, {"b", "", 1}, {"c", "", 1}};
+  check(heavy, 1, {0.75, 0.125, 0.125});
+  check(heavy, 2, {1, 0.5, 0.5});
+  check(heavy, 5, {1, 1, 1});
+  const std::vector<Member> zoned{{"a", "x", 1}, {"b", "y", 1}, {"c", "y", 1}, {"d", "y", 1}, {"e", "y", 1}};
+  check(zoned, 2, {1, 0.25, 0.25, 0.25, 0.25});
+  check(zoned, 3, {1, 0.5, 0.5, 0.5, 0.5});
+  // Without a, the others go from 1/4 to 1/2 of the keys each.
+  CHECK(ideal_moved_share(Members(zoned), Members({zoned.begin() + 1, zoned.end()}), 2) == doctest::Approx(0.5));
+  CHECK(ideal_moved_share(Members(zoned), Members(zoned), 3) == 0);
+}
+
 TEST_CASE("the limit of chi-square is near the tables'") {
   // Quantiles of 99.9 percent from any table of chi-square.
   CHECK(chi_square_limit(1, 3.0902) == doctest::Approx(10.83).epsilon(0.05));

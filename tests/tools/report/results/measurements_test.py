@@ -227,15 +227,53 @@ class AgainstTheTrace(ScenarioTest):
         took_over = [r for r in trace.facts("TookOver") if r["t"] > 5 * SECOND]
         self.assertEqual([self.result["stats"]["failover.downtime.max_ns"]], trace.delays(took_over))
 
-    def test_a_ring_that_a_node_leaves(self):
-        trace = self.run_traced({"name": "t", "duration": "1s", "system": {"kind": "placement", "algorithm": "mod"},
-                                 "workload": [{"clients": ["c1"], "ops": [{"at": "100ms", "op": "leave n1"}]}],
-                                 "expect": "any"})
-        moved = [r["body"] for r in trace.facts("KeysMoved")]
-        self.check("hashing.moved_elsewhere", [sum(each["elsewhere"] for each in moved)])
-        self.check("hashing.moved_share", [millionths(each["share"]) for each in moved])
-        self.check("hashing.load_max_over_fair", [millionths(r["body"]["max_over_fair"])
-                                                  for r in trace.facts("KeysPlaced")])
+    def run_ring(self, system, operations, **more):
+        """Returns the nodes of each key, for each set of members. The ring diagram shows all keys and copies."""
+        system = {"kind": "placement", "nodes": 6, "vnodes": 8, "keys": 400, "shown_keys": 400,
+                  "shown_copies": system["replicas"] - 1, **system}
+        script = [{"at": f"{i}00ms", "op": op} for i, op in enumerate(operations, 1)]
+        trace = self.run_traced({"name": "t", "duration": "1s", "system": system, "faults": script, "expect": "any",
+                                 **more})
+        rings = [[{key["owner"], *key["copies"]} for key in r["body"]["keys"]] for r in trace.facts("RingShown")]
+        last_faces = {f"n{r['n'] + 1}": r["face"] for r in trace.where("face") if r["n"] < 6}
+        for node, face in last_faces.items():
+            self.assertEqual(millionths(face["share"]), sum(node in key for key in rings[-1]) * 10**6 // 400)
+        return rings
+
+    def check_loads(self, rings, weights):
+        loads = [[sum(node in key for key in ring) * sum(own.values()) * 10**6 // (sum(map(len, ring)) * weight)
+                  for node, weight in own.items()] for ring, own in zip(rings, weights, strict=True)]
+        self.check("hashing.load_max_over_fair", list(map(max, loads)))
+        self.check("hashing.load_min_over_fair", list(map(min, loads)))
+
+    def test_a_ring_whose_members_change(self):
+        all_six = {f"n{i}": 1 for i in range(1, 7)}
+        heavier = {**all_six, "n4": 2}
+        weights = [all_six, heavier, {node: heavier[node] for node in heavier if node != "n3"}]
+        zones = {"a": ["n1"], "b": ["n2"], "c": ["n3", "n4", "n5", "n6"]}
+        # With three replicas, only the four nodes of zone c share a third of the copies.
+        for replicas, ideal in ((1, [2 / 7 - 1 / 6, 1 / 7]), (3, [(2 / 5 - 1 / 4) / 3, 1 / 5 / 3])):
+            rings = self.run_ring({"replicas": replicas}, ["weight n4 2", "leave n3"], zones=zones)
+            self.check_loads(rings, weights)
+            changes = list(zip(rings, rings[1:]))
+            self.check("hashing.moved_share", [sum(len(new - old) for old, new in zip(*change)) * 10**6
+                                               // sum(map(len, change[1])) for change in changes])
+            self.check("hashing.fair_share", [round(each * 10**9) // 1000 for each in ideal])
+            self.check("hashing.moved_elsewhere", [0])
+            self.assertEqual(self.unchecked, {})
+
+    def test_keys_that_move_between_other_nodes(self):
+        before, after = self.run_ring({"replicas": 1, "bounded_load": 1.01}, ["leave n1"])
+        needless = sum(old != new and "n1" not in old for old, new in zip(before, after))
+        self.assertGreater(needless, 0)
+        self.check("hashing.moved_elsewhere", [needless])
+
+    def test_a_ring_that_never_changes(self):
+        rings = self.run_ring({"replicas": 3}, [], zones={"a": ["n1"], "b": ["n2"], "c": ["n3", "n4", "n5", "n6"]})
+        self.assertEqual(self.unchecked["hashing.load_max_over_fair"]["max"], 2 * 10**6)
+        self.check_loads(rings, [{f"n{i}": 1 for i in range(1, 7)}])
+        self.check("hashing.moved_elsewhere", [0])
+        self.assertEqual([each["samples"] for each in self.unchecked.values()], [0, 0])
 
     @components
     def test_heartbeats(self):
