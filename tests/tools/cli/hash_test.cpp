@@ -1,5 +1,6 @@
 // orrery hash: keys on nodes, what moves, the report for machines, and every way to ask for what cannot be.
 #include <algorithm>
+#include <cmath>
 #include <set>
 #include <string>
 #include <tuple>
@@ -48,7 +49,6 @@ std::vector<std::vector<std::string>> cells_of(const std::string& text) {
 TEST_CASE("a line a key, with the node that the library gives") {
   const Ran ran = orrery({"hash", "--algorithm", "memento", "--nodes", "a,b,c,d", "--keys", "-"}, many_keys());
   CHECK(ran.status == 0);
-  CHECK(ran.err.empty());
   const hashing::Memento placement({{"a", "", 1}, {"b", "", 1}, {"c", "", 1}, {"d", "", 1}});
   const auto lines = cells_of(ran.out);
   REQUIRE(lines.size() == kKeys);
@@ -147,8 +147,8 @@ TEST_CASE("what would move without a node: its keys and no others, and how many 
     CHECK(cells[1] == "b");
     CHECK(cells[2] != "b");
   }
-  CHECK(ran.err ==
-        fmt::format("{} of 2,000 keys moved: {:.1f} %; the ideal is 25.0 %\n", of_b, static_cast<double>(of_b) / 20));
+  CHECK(ran.err.ends_with(
+      fmt::format("\n{} of 2,000 keys moved: {:.1f} %; the ideal is 25.0 %\n", of_b, static_cast<double>(of_b) / 20)));
   std::vector<std::string> quiet = without;
   quiet.emplace_back("--quiet");
   CHECK(orrery(quiet, many_keys()).err.empty());
@@ -185,14 +185,14 @@ TEST_CASE("one goes and one comes; copies are counted where there are replicas")
   }
 }
 
-TEST_CASE("with replicas no share is called fair: with a copy on every node nothing has to move") {
+TEST_CASE("with a copy on every node, nothing has to move") {
   const std::vector<std::string> words{"hash", "--nodes", "a,b,c", "--replicas", "3", "--without", "b", "k"};
-  CHECK(orrery(words).err == "0 of 2 copies moved: 0.0 %\n");
+  CHECK(orrery(words).err == "0 of 2 copies moved: 0.0 %; the ideal is 0.0 %\n");
   std::vector<std::string> machines = words;
   machines.emplace_back("--json");
   const auto change = nlohmann::json::parse(orrery(machines).out)["change"];
   CHECK(change["moved"] == 0);
-  CHECK_FALSE(change.contains("fair_share"));
+  CHECK(change["fair_share"] == doctest::Approx(0));
 }
 
 TEST_CASE("several can go at once, from the last where only that one can") {
@@ -212,7 +212,7 @@ TEST_CASE("a key file's lines may end as on Windows, and some may be blank") {
   CHECK(nlohmann::json::parse(ran.out)["keys"][2]["key"] == "three");
   const Ran gap = orrery({"hash", "--nodes", "a", "--keys", folder.write("gap.txt", "one\r\n\r\ntwo\r\n\r\n")});
   CHECK(gap.out == orrery({"hash", "--nodes", "a", "one", "two"}).out);
-  CHECK(gap.err.empty());
+  CHECK_FALSE(gap.err.contains("note"));
 }
 
 TEST_CASE("keys beyond ASCII are where libmemcached on amd64 has them") {
@@ -252,12 +252,59 @@ Address    Rack   Status  State   Load        Owns    Token
   CHECK(ran.out == "key\t10.0.0.2\n");
 }
 
+TEST_CASE("a token file gives the nodes and their racks, and loads count every copy") {
+  const Folder folder;
+  // Equal ranges. A long name leaves no space after the rack.
+  const std::string text = R"(Datacenter: east
+==========
+Address  Rack        Status State   Load    Owns  Token
+                                                  4611686018427387904
+a        first-long-1Up     Normal  1 MiB   ?     -9223372036854775808
+b        first-long-1Down   Normal  ?       ?     -4611686018427387904
+c        r2          Up     Leaving 1 MiB   ?     0
+d        r2          Up     Normal  1 MiB   ?     4611686018427387904
+)";
+  const auto hash = [&](const std::string& tokens, const std::vector<std::string>& more) {
+    std::vector<std::string> words{"hash",       "--algorithm", "cassandra",
+                                   "--replicas", "2",           "--keys",
+                                   "-",          "--tokens",    folder.write("ring.txt", tokens)};
+    words.insert(words.end(), more.begin(), more.end());
+    return orrery(words, many_keys());
+  };
+  const Ran ran = hash(text, {});
+  const auto report = nlohmann::json::parse(hash(text, {"--json"}).out);
+  REQUIRE(report["nodes"].size() == 4);
+  const auto lines = cells_of(ran.out);
+  for (const auto& node : report["nodes"]) {
+    const std::string name = node["name"];
+    const auto copies = std::ranges::count_if(lines, [&](const auto& cells) { return cells.at(1).contains(name); });
+    const double share = static_cast<double>(copies) / kKeys;
+    CHECK(node["zone"] == (name < "c" ? "first-long-1" : "r2"));
+    CHECK(node["copies"] == copies);
+    CHECK(node["held_share"] == share);
+    CHECK(node["over_fair"] == doctest::Approx(2 * share));
+    CHECK(std::abs(share - (name == "a" || name == "c" ? 0.75 : 0.25)) < 0.03);
+    CHECK(ran.err.contains(fmt::format("{:.1f} %", 100 * share)));
+  }
+  CHECK(report["load"]["min_over_fair"] < 0.55);
+  CHECK(report["load"]["max_over_fair"] > 1.45);
+  CHECK(ran.err.contains("the lowest load is "));
+  // The other node of its rack takes all of a node's keys, which ideally are half of them.
+  CHECK(hash(text, {"--without", "d"}).err.ends_with("the ideal is 25.0 %\n"));
+  CHECK(hash(text, {"--with", "e"}).err.contains("write e@RACK"));
+  const std::string two_datacenters = text + "Datacenter: west\ne  r2  Up  Normal  1 MiB  ?  5\n";
+  CHECK(hash(two_datacenters, {}).err.contains("the datacenters east and west"));
+  CHECK(hash(two_datacenters, {"--nodes", "a,b,c,d"}).out == ran.out);
+  CHECK(hash(text + "e\n", {}).err.contains("ring.txt:9: \"e\" is not a Cassandra token"));
+  CHECK(hash(text + "e r2 5\n", {}).err.contains("ring.txt:9: the columns of this line are unknown"));
+}
+
 TEST_CASE("the report says what the placement was made with") {
   const auto settings = [](const std::string& algorithm, std::vector<std::string> more = {}) {
     std::vector<std::string> words{"hash", "--json", "--nodes", "a,b,c", "--algorithm", algorithm, "k"};
     words.insert(words.end(), more.begin(), more.end());
     auto report = nlohmann::json::parse(orrery(words).out);
-    for (const char* other : {"schema", "algorithm", "memory_bytes", "nodes", "keys"}) report.erase(other);
+    for (const char* other : {"schema", "algorithm", "memory_bytes", "nodes", "keys", "load"}) report.erase(other);
     return report.dump();
   };
   CHECK(settings("ring", {"--replicas", "2"}) == R"({"hash":"xxh64","replicas":2,"seed":0,"vnodes":160})");

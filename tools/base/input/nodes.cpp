@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <optional>
 #include <ostream>
+#include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/language/words.hpp"
 #include "tools/base/console/failure.hpp"
@@ -22,60 +25,31 @@ namespace {
 
 constexpr std::size_t kMostKeyBytes = 2'000'000'000;
 
-/// Strips a trailing weight, as in ketama's server lists (`host:port weight`) and in YAML (`host: weight`).
-std::string_view before_weight(std::string_view word, std::size_t blank) {
-  std::string_view name = trimmed(word.substr(0, blank));
-  if (name.ends_with(':')) name.remove_suffix(1);
-  return name;
-}
-
-hashing::Member node_of(std::string_view option, std::string_view word) {
-  const std::string place = fmt::format("{} {}", option, word);
-  hashing::Member node;
-  std::string_view rest = trimmed(word);
-  if (const std::size_t equals = rest.rfind('='); equals != std::string_view::npos) {
-    node.weight = weight_of(place, trimmed(rest.substr(equals + 1)));
-    rest = trimmed(rest.substr(0, equals));
-  } else if (const std::size_t blank = rest.find_last_of(" \t"); blank != std::string_view::npos) {
-    node.weight = weight_of(place, rest.substr(blank + 1));
-    rest = before_weight(rest, blank);
-  }
-  const std::string name = unquoted(rest);
-  rest = name;
-  if (const std::size_t at = rest.rfind('@'); at != std::string_view::npos) {
-    node.zone = rest.substr(at + 1);
-    if (node.zone.empty()) throw BadInput(fmt::format("{}: the zone after @ is empty", place));
-    rest = rest.substr(0, at);
-  }
-  node.name = rest;
-  if (node.name.empty()) throw BadInput(fmt::format("{} \"{}\": this node has no name", option, word));
-  if (rest.find_first_of(" \t\"'{}") != std::string_view::npos || rest.ends_with(':'))
-    throw BadInput(
-        fmt::format("{}: \"{}\" is not a valid node name: it must not contain spaces, quotes or braces, or end in a "
-                    "colon; expected NAME or NAME=WEIGHT",
-                    place, rest));
-  return node;
-}
-
-/// Rejects `a=2,5`, in which the 5 would be read as a node.
-void refuse_decimal_comma(std::string_view option, std::string_view before, std::string_view word) {
-  const std::size_t equals = std::min(before.rfind('='), before.size());
-  const auto is_digits = [](std::string_view text) {
-    return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
-  };
-  if (equals < before.size() && is_digits(before.substr(equals + 1)) && is_digits(word) &&
-      !is_digits(before.substr(0, equals)))
-    throw BadInput(
-        fmt::format("{} {},{}: write a weight with a decimal point, as in 2.5; for a node named {}, write {}=1", option,
-                    before, word, word, word));
-}
-
 std::string shown_name(const std::string& file) { return file == "-" ? "standard input" : file; }
 
-/// Whether this is one of the lines that `nodetool ring` prints around its rows.
+void write_notes(Console& console, const std::string& input, const std::vector<std::string>& notes) {
+  if (console.verbosity < 0) return;
+  for (const std::string& note : notes) console.err << fmt::format("note: {}: {}\n", input, visible(note));
+}
+
+/// Whether this is one of the lines that `nodetool ring` prints around its rows. It repeats the last token above them.
 bool is_heading(const std::vector<std::string_view>& words) {
-  constexpr std::array<std::string_view, 4> headings{"Datacenter:", "Address", "Warning:", "Note:"};
-  return words.size() < 2 || sim::contains(headings, words.front()) || (words[0] == "To" && words[1] == "view");
+  constexpr std::array<std::string_view, 3> headings{"Address", "Warning:", "Note:"};
+  if (words.empty() || words.front().starts_with('#') || sim::contains(headings, words.front())) return true;
+  if (words.size() == 1) return words.front().starts_with("==") || sim::number_in<std::int64_t>(words.front());
+  return words[0] == "To" && words[1] == "view";
+}
+
+/// The rack in a row of `nodetool ring`, or nothing for another line. A name of 12 characters or more fills its
+/// column, so that no space separates it from the status.
+std::optional<std::string> rack_in(const std::vector<std::string_view>& words) {
+  constexpr std::array<std::string_view, 4> states{"Normal", "Joining", "Leaving", "Moving"};
+  const auto state = std::ranges::find_first_of(words.begin() + 1, words.end(), states.begin(), states.end());
+  if (state == words.end()) return std::nullopt;
+  const std::string text = fmt::format("{}", fmt::join(words.begin() + 1, state, " "));
+  for (const std::string_view status : {"Up", "Down", "?"})
+    if (text.ends_with(status)) return std::string(trimmed(text.substr(0, text.size() - status.size())));
+  return std::nullopt;
 }
 
 /// Whether the text is one JSON object, or one per line. `{user1}.name` is a key, not an object.
@@ -144,16 +118,15 @@ KeyList keys_in(std::string_view text) {
   return list;
 }
 
-std::vector<hashing::Member> nodes_of(const GivenList& list) {
-  if (auto nodes = nodes_with_columns(list.name, list.text)) return *std::move(nodes);
-  std::vector<hashing::Member> nodes;
-  std::string before;
-  for (const std::string& word : names_of(list)) {
-    refuse_decimal_comma(list.name, before, word);
-    nodes.push_back(node_of(list.name, word));
-    before = word;
-  }
-  return nodes;
+std::vector<hashing::Member> nodes_of(Console& console, std::string_view option, const std::string& given) {
+  std::error_code ignored;
+  if (const auto file = std::filesystem::status(given, ignored); is_regular_file(file) || is_fifo(file))
+    throw BadInput(
+        fmt::format("{0} {1}: this is a file; write @{1} to read it, or {1}=1 for a node of that name", option, given));
+  const GivenList list = given_list(console, option, given);
+  NodeList read = nodes_in(list);
+  write_notes(console, list.name, read.notes);
+  return std::move(read.nodes);
 }
 
 void add_zones(std::vector<hashing::Member>& nodes, const GivenList& zones) {
@@ -181,30 +154,40 @@ std::vector<std::string> keys_of(Console& console, const std::string& file) {
   } catch (const NoList& error) {
     throw BadInput(fmt::format("{}: {}", shown_name(file), error.what()));
   }
-  if (console.verbosity >= 0)
-    for (const std::string& note : list.notes) console.err << fmt::format("note: {}: {}\n", shown_name(file), note);
+  write_notes(console, shown_name(file), list.notes);
   return std::move(list.keys);
 }
 
-std::map<std::string, std::vector<std::int64_t>> tokens_of(Console& console, const std::string& file) {
+TokenOwners tokens_of(Console& console, const std::string& file) {
   const std::string text = plain_input(console.in, file);
-  std::map<std::string, std::vector<std::int64_t>> tokens;
+  TokenOwners owners;
+  std::string datacenter;
   std::size_t number = 0;
   for (const std::string_view line : sim::parts_of(text, '\n')) {
     const std::vector<std::string_view> words = sim::words_in(line, " \t\r");
     ++number;
     if (is_heading(words)) continue;
+    if (words.front() == "Datacenter:") {
+      datacenter = fmt::format("{}", fmt::join(words.begin() + 1, words.end(), " "));
+      continue;
+    }
+    const auto refusal = [&](const std::string& why) {
+      return BadInput(fmt::format("{}:{}: {}: expected NODE TOKEN, or the output of `nodetool ring`", shown_name(file),
+                                  number, why));
+    };
     const auto token = sim::number_in<std::int64_t>(words.back());
-    if (!token)
-      throw BadInput(
-          fmt::format("{}:{}: \"{}\" is not a Cassandra token: expected NODE TOKEN, or the output of `nodetool ring`",
-                      shown_name(file), number, words.back()));
-    tokens[std::string(words.front())].push_back(*token);
+    if (!token) throw refusal(fmt::format("\"{}\" is not a Cassandra token", words.back()));
+    const std::optional<std::string> rack = words.size() == 2 ? "" : rack_in(words);
+    if (!rack) throw refusal("the columns of this line are unknown");
+    TokenOwner& owner = owners.try_emplace(std::string(words.front()), TokenOwner{datacenter, *rack, {}}).first->second;
+    if (owner.datacenter != datacenter || owner.rack != *rack)
+      throw refusal(fmt::format("an earlier line has {} in another rack or datacenter", words.front()));
+    owner.tokens.push_back(*token);
   }
-  if (tokens.empty())
+  if (owners.empty())
     throw BadInput(fmt::format("{}: contains no tokens: expected lines of NODE TOKEN, or the output of `nodetool ring`",
                                shown_name(file)));
-  return tokens;
+  return owners;
 }
 
 }  // namespace orrery::tools

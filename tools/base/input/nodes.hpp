@@ -13,10 +13,10 @@
 
 namespace orrery::tools {
 
-/// Parses a list such as `a,b:11211@zone=2.5`: a name, an optional zone after `@`, and an optional weight (default 1)
-/// after `=` or a space. Also accepts the formats of node_forms.hpp. The placement validates names and weights. Throws
-/// BadInput.
-[[nodiscard]] std::vector<hashing::Member> nodes_of(const GivenList& list);
+/// The nodes that an option is `given`, or for `@FILE` those of the file, as nodes_in() finds them. Its notes go to
+/// standard error. Also throws BadInput for the name of a file without `@`.
+[[nodiscard]] std::vector<hashing::Member> nodes_of(Console& console, std::string_view option,
+                                                    const std::string& given);
 
 /// Assigns zones from a list such as `a=east,b=west`. Throws BadInput for an unknown node or one with two zones.
 void add_zones(std::vector<hashing::Member>& nodes, const GivenList& zones);
@@ -35,9 +35,16 @@ struct KeyList {
 /// BadInput: a file that can't be read, or is no list.
 [[nodiscard]] std::vector<std::string> keys_of(Console& console, const std::string& file);
 
-/// Tokens by node, from the first and last word of each line. Reads `NODE TOKEN` and the output of `nodetool ring`,
-/// whose headers and lone tokens are skipped. Throws BadInput for an unreadable file, a line without a token, or a file
-/// without any.
-[[nodiscard]] std::map<std::string, std::vector<std::int64_t>> tokens_of(Console& console, const std::string& file);
+/// A node of a Cassandra cluster. Its datacenter and rack are empty if the file has none.
+struct TokenOwner {
+  std::string datacenter;
+  std::string rack;
+  std::vector<std::int64_t> tokens;
+};
+using TokenOwners = std::map<std::string, TokenOwner>;
+
+/// Reads lines of `NODE TOKEN`, or the output of `nodetool ring`. Throws BadInput for an unreadable file, any other
+/// line, or a file without tokens.
+[[nodiscard]] TokenOwners tokens_of(Console& console, const std::string& file);
 
 }  // namespace orrery::tools

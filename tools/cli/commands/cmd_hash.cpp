@@ -138,31 +138,53 @@ void require_meaning(const HashOptions& options) {
         fmt::format("--hash {}: libmemcached's ketama supports only one_at_a_time and md5", word_of(*options.hash)));
 }
 
-/// The tokens of a cluster that is there: each of its nodes has some, or a name is wrong.
-void add_tokens(Console& console, const HashOptions& options, PlacementSpec& spec) {
-  if (options.token_file.empty()) return;
-  spec.tokens = tokens_of(console, options.token_file);
-  std::vector<std::string> names;
-  for (const auto& node : spec.tokens) names.push_back(node.first);
-  for (const Member& member : spec.members)
-    if (!spec.tokens.contains(member.name))
-      throw BadInput(fmt::format("--tokens {}: no token for {}{}", options.token_file, member.name,
-                                 did_you_mean(member.name, names)));
+/// The nodes of a token file, each weighted by its tokens. A new node of weight 1 gets as many as the median one has.
+void take_members(const TokenOwners& owners, const HashOptions& options, PlacementSpec& spec) {
+  std::vector<std::size_t> counts;
+  for (const auto& [name, owner] : owners) counts.push_back(owner.tokens.size());
+  std::ranges::sort(counts);
+  if (!options.num_tokens) spec.num_tokens = static_cast<std::uint32_t>(counts[(counts.size() - 1) / 2]);
+  for (const auto& [name, owner] : owners)
+    spec.members.push_back({name, "", static_cast<double>(owner.tokens.size()) / spec.num_tokens});
 }
 
-PlacementSpec placement_spec_of(Console& console, const HashOptions& options) {
+/// Takes the tokens and racks of an existing cluster. Each of its nodes has tokens, or else a name is wrong.
+void add_tokens(const TokenOwners& owners, const HashOptions& options, PlacementSpec& spec) {
+  std::vector<std::string> names;
+  for (const auto& [name, owner] : owners) {
+    names.push_back(name);
+    spec.tokens[name] = owner.tokens;
+  }
+  for (Member& member : spec.members) {
+    const auto found = owners.find(member.name);
+    if (found == owners.end())
+      throw BadInput(fmt::format("--tokens {}: no token for {}{}", options.token_file, member.name,
+                                 did_you_mean(member.name, names)));
+    if (member.zone.empty()) member.zone = found->second.rack;
+    const std::string& first = owners.at(spec.members.front().name).datacenter;
+    if (found->second.datacenter != first && (options.nodes.empty() || options.replicas > 1U))
+      throw BadInput(
+          fmt::format("--tokens {}: the datacenters {} and {} each have their own replicas; pass the nodes of one to "
+                      "--nodes, or remove the others from the file",
+                      options.token_file, first, found->second.datacenter));
+  }
+}
+
+PlacementSpec placement_spec_of(Console& console, const HashOptions& options, const TokenOwners& owners) {
   PlacementSpec spec = spec_named(options);
-  require_meaning(options);
-  spec.members = nodes_of(given_list(console, "--nodes", options.nodes));
-  if (spec.members.empty())
-    throw BadInput("no nodes were given; for example: " + program_name() +
-                   " hash --nodes a,b,c=2 some-key another-key");
-  add_zones(spec.members, given_list(console, "--zones", options.zones));
   spec.hash = options.hash;
   spec.ketama_md5 = options.hash == HashKind::md5;
   spec.seed = options.seed.value_or(spec.seed);
   for (const Setting& each : settings()) set_number(each.option, options.*each.given, each.most, spec.*each.into);
-  add_tokens(console, options, spec);
+  if (options.nodes.empty() && !owners.empty())
+    take_members(owners, options, spec);
+  else
+    spec.members = nodes_of(console, "--nodes", options.nodes);
+  if (spec.members.empty())
+    throw BadInput("no nodes were given; for example: " + program_name() +
+                   " hash --nodes a,b,c=2 some-key another-key");
+  add_zones(spec.members, given_list(console, "--zones", options.zones));
+  if (!owners.empty()) add_tokens(owners, options, spec);
   return spec;
 }
 
@@ -204,21 +226,16 @@ std::vector<Slot> leavers(const AnyPlacement& placement, const GivenList& withou
   return slots;
 }
 
-void change(Console& console, AnyPlacement& placement, const HashOptions& options) {
+void change(Console& console, AnyPlacement& placement, const HashOptions& options, const TokenOwners& owners) {
   for (const Slot slot : leavers(placement, given_list(console, "--without", options.without))) placement.remove(slot);
-  for (Member& node : nodes_of(given_list(console, "--with", options.with))) placement.add(std::move(node));
-}
-
-/// What has to move whatever the algorithm if a key is on one node: the shares that nodes have more of than before, in
-/// sum. With replicas there is no such figure, since no node can have two of a key and zones have a say.
-double fair_share_moved(const Members& before, const Members& after) {
-  double moved = 0;
-  for (const Slot slot : after.live()) {
-    const std::optional<Slot> was = before.find(after[slot].name);
-    const double had = was ? before[*was].weight / before.weight_sum() : 0;
-    moved += std::max(0.0, after[slot].weight / after.weight_sum() - had);
+  const bool needs_rack = options.replicas > 1U && !owners.empty() && !owners.begin()->second.rack.empty();
+  for (Member& node : nodes_of(console, "--with", options.with)) {
+    if (const auto known = owners.find(node.name); known != owners.end() && node.zone.empty())
+      node.zone = known->second.rack;
+    if (needs_rack && node.zone.empty())
+      throw BadInput(fmt::format("--with {0}: the other nodes are in racks; write {0}@RACK", node.name));
+    placement.add(std::move(node));
   }
-  return moved;
 }
 
 /// How many of `after` are not among `before`: copies that have to be made.
@@ -232,12 +249,12 @@ std::uint64_t newcomers(const std::vector<std::string>& before, const std::vecto
 struct Movement {
   std::uint64_t copies = 0;  ///< all there are afterwards: keys times replicas
   std::uint64_t moved = 0;   ///< of these, on a node that had none of this key
-  std::optional<double> fair_share;
+  double fair_share = 0;     ///< the share() of an ideal placement
 
   [[nodiscard]] double share() const { return static_cast<double>(moved) / static_cast<double>(copies); }
 };
 
-Movement movement_of(const Placed& before, const Placed& after, std::optional<double> fair_share) {
+Movement movement_of(const Placed& before, const Placed& after, double fair_share) {
   Movement movement{.copies = 0, .moved = 0, .fair_share = fair_share};
   for (std::size_t i = 0; i < after.size(); ++i) {
     movement.copies += after[i].size();
@@ -248,21 +265,66 @@ Movement movement_of(const Placed& before, const Placed& after, std::optional<do
 
 std::string joined(const std::vector<std::string>& names) { return visible(fmt::format("{}", fmt::join(names, ","))); }
 
-Json nodes_json(const Members& members, const std::vector<std::string>& keys, const Placed& placed) {
-  std::map<std::string_view, std::uint64_t> key_counts;  // by first holder
-  for (const std::vector<std::string>& names : placed) ++key_counts[names.front()];
-  Json list = Json::array();
-  for (const Slot slot : members.live()) {
-    const Member& node = members[slot];
-    const std::uint64_t holds = key_counts[node.name];
-    list.push_back({{"name", node.name},
-                    {"zone", node.zone},
-                    {"weight", node.weight},
-                    {"keys", holds},
-                    {"share", static_cast<double>(holds) / static_cast<double>(keys.size())},
-                    {"fair_share", node.weight / members.weight_sum()}});
+struct NodeLoad {
+  Member node;
+  std::uint64_t owned = 0;   ///< the keys whose first holder it is
+  std::uint64_t copies = 0;  ///< the keys that it has a copy of
+  double fair_share = 0;     ///< of all copies, by weight
+  double over_fair = 0;      ///< its fraction of all copies, divided by that
+};
+using NodeLoads = std::vector<NodeLoad>;
+
+NodeLoads node_loads(const Members& members, const Placed& placed) {
+  std::map<std::string_view, NodeLoad> by_name;
+  std::uint64_t copies = 0;
+  for (const std::vector<std::string>& names : placed) {
+    ++by_name[names.front()].owned;
+    for (const std::string& name : names) ++by_name[name].copies;
+    copies += names.size();
   }
-  return list;
+  const double weights = members.weight_sum();
+  NodeLoads loads;
+  for (const Slot slot : members.live()) {
+    NodeLoad& load = loads.emplace_back(by_name[members[slot].name]);
+    load.node = members[slot];
+    load.fair_share = load.node.weight / weights;
+    load.over_fair = static_cast<double>(load.copies) / static_cast<double>(copies) / load.fair_share;
+  }
+  return loads;
+}
+
+/// Sets `nodes` and `load`.
+void add_loads(Json& json, const NodeLoads& loads, std::size_t keys) {
+  json["nodes"] = Json::array();
+  for (const NodeLoad& load : loads)
+    json["nodes"].push_back({{"name", load.node.name},
+                             {"zone", load.node.zone},
+                             {"weight", load.node.weight},
+                             {"keys", load.owned},
+                             {"share", static_cast<double>(load.owned) / static_cast<double>(keys)},
+                             {"fair_share", load.fair_share},
+                             {"copies", load.copies},
+                             {"held_share", static_cast<double>(load.copies) / static_cast<double>(keys)},
+                             {"over_fair", load.over_fair}});
+  const auto [lowest, highest] = std::ranges::minmax(loads, {}, &NodeLoad::over_fair);
+  json["load"] = {{"min_over_fair", lowest.over_fair}, {"max_over_fair", highest.over_fair}};
+}
+
+/// Writes to standard error, because scripts read the lines of standard output.
+void write_loads(Console& console, std::string_view heading, const NodeLoads& loads, std::size_t keys) {
+  const auto label = [](const NodeLoad& load) {
+    return visible(load.node.zone.empty() ? load.node.name : load.node.name + "@" + load.node.zone);
+  };
+  std::size_t width = heading.size();
+  for (const NodeLoad& load : loads) width = std::max(width, label(load).size());
+  console.err << fmt::format("{:<{}}  {:>9}  of all keys  of its fair share\n", heading, width, "keys");
+  for (const NodeLoad& load : loads)
+    console.err << fmt::format("{:<{}}  {:>9}  {:>9.1f} %  {:>15.1f} %\n", label(load), width, grouped(load.copies),
+                               100 * static_cast<double>(load.copies) / static_cast<double>(keys),
+                               100 * load.over_fair);
+  const auto [lowest, highest] = std::ranges::minmax(loads, {}, &NodeLoad::over_fair);
+  console.err << fmt::format("the lowest load is {:.1f} % of the fair share ({}), and the highest {:.1f} % ({})\n",
+                             100 * lowest.over_fair, label(lowest), 100 * highest.over_fair, label(highest));
 }
 
 /// What the placement was made with, so that the report alone tells how to make it again.
@@ -294,8 +356,9 @@ Json report_of(const AnyPlacement& placement, const PlacementSpec& spec, std::ui
   Json json{{"schema", "orrery.hash/1"},
             {"algorithm", placement.algorithm()},
             {"memory_bytes", placement.memory_bytes()},
-            {"nodes", nodes_json(placement.members(), keys, placed)},
+            {"nodes", Json::array()},
             {"keys", Json::array()}};
+  add_loads(json, node_loads(placement.members(), placed), keys.size());
   json["replicas"] = replicas;
   add_settings(json, placement, spec);
   for (std::size_t i = 0; i < keys.size(); ++i) json["keys"].push_back(key_json(placement, keys[i], placed[i]));
@@ -307,18 +370,17 @@ void write_placed(Console& console, const std::vector<std::string>& keys, const 
     console.out << fmt::format("{}\t{}\n", visible(keys[i]), joined(placed[i]));
 }
 
-void write_moves(Console& console, const std::vector<std::string>& keys, const Placed& before, const Placed& after,
-                 const Movement& movement) {
+void write_moves(Console& console, const std::vector<std::string>& keys, const Placed& before, const Placed& after) {
   for (std::size_t i = 0; i < keys.size(); ++i)
     if (newcomers(before[i], after[i]) > 0 || newcomers(after[i], before[i]) > 0)
       console.out << fmt::format("{}\t{}\t{}\n", visible(keys[i]), joined(before[i]), joined(after[i]));
-  if (console.verbosity < 0) return;
-  const std::string all = movement.copies == keys.size() ? counted(movement.copies, "key")
-                                                         : fmt::format("{} copies", grouped(movement.copies));
-  const std::string fair =
-      movement.fair_share ? fmt::format("; the ideal is {:.1f} %", 100 * *movement.fair_share) : "";
-  console.err << fmt::format("{} of {} moved: {:.1f} %{}\n", grouped(movement.moved), all, 100 * movement.share(),
-                             fair);
+}
+
+void write_movement(Console& console, const Movement& movement, std::size_t keys) {
+  const std::string all =
+      movement.copies == keys ? counted(movement.copies, "key") : fmt::format("{} copies", grouped(movement.copies));
+  console.err << fmt::format("{} of {} moved: {:.1f} %; the ideal is {:.1f} %\n", grouped(movement.moved), all,
+                             100 * movement.share(), 100 * movement.fair_share);
 }
 
 Json moves_json(const std::vector<std::string>& keys, const Placed& before, const Placed& after) {
@@ -386,32 +448,39 @@ int list_algorithms(Console& console, bool json) {
 }
 
 int place_keys(Console& console, const HashOptions& options) {
-  const PlacementSpec spec = placement_spec_of(console, options);
+  require_meaning(options);
+  const TokenOwners owners = options.token_file.empty() ? TokenOwners() : tokens_of(console, options.token_file);
+  const PlacementSpec spec = placement_spec_of(console, options, owners);
   std::uint32_t replicas = 1;
   set_number("--replicas", options.replicas, ~std::uint32_t{0}, replicas);
   const std::vector<std::string> keys = all_keys(console, options);
   AnyPlacement placement = hashing::make_placement(spec);
   const Placed placed = place(placement, keys, replicas);
   Json json = options.json ? report_of(placement, spec, replicas, keys, placed) : Json{};
+  // A few keys on the command line are lookups, and no sample of the load.
+  const bool shows_loads = !options.key_file.empty() && console.verbosity >= 0;
   if (options.changes()) {
     const Members before = placement.members();
-    change(console, placement, options);
+    change(console, placement, options, owners);
     const Placed after = place(placement, keys, replicas);
-    std::optional<double> fair_share;
-    if (replicas == 1) fair_share = fair_share_moved(before, placement.members());
-    const Movement movement = movement_of(placed, after, fair_share);
+    const Movement movement =
+        movement_of(placed, after, hashing::ideal_moved_share(before, placement.members(), replicas));
     if (options.json) {
-      json["change"] = {{"nodes", nodes_json(placement.members(), keys, after)},
-                        {"moves", moves_json(keys, placed, after)},
-                        {"copies", movement.copies},
-                        {"moved", movement.moved},
-                        {"share", movement.share()}};
-      if (fair_share) json["change"]["fair_share"] = *fair_share;
+      json["change"] = {{"nodes", Json::array()},    {"moves", moves_json(keys, placed, after)},
+                        {"copies", movement.copies}, {"moved", movement.moved},
+                        {"share", movement.share()}, {"fair_share", movement.fair_share}};
+      add_loads(json["change"], node_loads(placement.members(), after), keys.size());
     } else {
-      write_moves(console, keys, placed, after, movement);
+      write_moves(console, keys, placed, after);
+      if (shows_loads) {
+        write_loads(console, "before", node_loads(before, placed), keys.size());
+        write_loads(console, "after", node_loads(placement.members(), after), keys.size());
+      }
+      if (console.verbosity >= 0) write_movement(console, movement, keys.size());
     }
   } else if (!options.json) {
     write_placed(console, keys, placed);
+    if (shows_loads) write_loads(console, "node", node_loads(placement.members(), placed), keys.size());
   }
   if (options.json) console.out << json.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   return as_expected;
@@ -436,7 +505,7 @@ Action add_hash(Program& program) {
                       "  orrery hash --algorithm memento --nodes a,b,c --keys keys.txt --without b");
   command.list("KEY", options->keys, "keys to place");
   command.option("--keys FILE", options->key_file,
-                 "read more keys, one per line or as a JSON array; - for standard input");
+                 "read more keys, one per line or as a JSON array, and show each node's load; - for standard input");
   command.option("--nodes NODES", options->nodes,
                  "comma-separated NAME, NAME=WEIGHT, NAME@ZONE or NAME@ZONE=WEIGHT; @FILE reads the list from a file");
   command.option("--zones ZONES", options->zones, "comma-separated NODE=ZONE; replicas go to different zones first");
@@ -462,7 +531,7 @@ Action add_hash(Program& program) {
   command.option("--num-tokens N", options->num_tokens,
                  "for cassandra: the number of tokens for a node of weight 1 (default: 16)");
   command.option("--tokens FILE", options->token_file,
-                 "for cassandra: your cluster's tokens, as printed by `nodetool ring`");
+                 "for cassandra: your cluster's nodes, racks and tokens, as printed by `nodetool ring`");
   command.flag("--list", options->list, "list the algorithms with their features, load balance and key movement");
   command.flag("--json", options->json, "print the report as JSON");
   return [options](Console& console) { return hash_command(console, *options); };

@@ -63,6 +63,31 @@ TEST_CASE("nodes with weights are the same nodes in every form") {
   }
 }
 
+TEST_CASE("headers, remarks and comments are no nodes") {
+  const Folder folder;
+  const std::string right = placed_on("a,b");
+  struct Row {
+    std::string_view text;
+    std::string_view note;
+  };
+  for (const Row& row : {Row{"Node\na\nb\n", "skipped the header \"Node\""},
+                         Row{"node,Remarks\na,\"new, fast\"\nb,\n", "ignored the column \"Remarks\""},
+                         Row{"Our ring,,\nnode,weight,RAM\na,1,64\nb,1,32\n", "skipped the title \"Our ring\""},
+                         Row{"- node: a\n  weight: 1\n  owner: ops\n- node: b\n", "ignored the key \"owner\""},
+                         Row{"a # rack 1\nb\t# rack 2, at the top\n", ""}, Row{"a:\n  weight: 1\nb: 1\n", ""}}) {
+    CAPTURE(row.text);
+    const std::string path = "@" + folder.write("nodes", row.text);
+    CHECK(placed_on(path) == right);
+    const std::string notes = orrery({"hash", "--nodes", path, "k"}).err;
+    CHECK((row.note.empty() ? notes.empty() : has(notes, row.note)));
+  }
+  CHECK(placed_on("@" + folder.write("nodes", "server=1\ntotal=1\n")) == placed_on("server,total"));
+}
+
+TEST_CASE("the name of a file is no node") {
+  CHECK(has(why_no_nodes(file("nodes.csv")), "write @" + file("nodes.csv")));
+}
+
 TEST_CASE("a node's zone may be a column") {
   const Folder folder;
   const std::string table = folder.write("nodes.csv", "node,zone,weight\na,east,2\nb,west,1\n");
@@ -79,17 +104,37 @@ TEST_CASE("nodes with ambiguous names are rejected") {
     std::string_view says;
   };
   for (const Row& row :
-       {Row{"a,2\nb,1\n", "the lines have 2 columns, and it is unclear which holds the nodes and which the weights"},
+       {Row{"a,2\nb,1\n", "line 1 has 2 columns, and it is unclear which holds the nodes and which the weights"},
+        Row{"a,east\nb,west\n", "line 1 has 2 columns"},
+        Row{"backend,east\nweb,west\n", "line 1 has 2 columns"},
+        Row{"node,weight\n\na,2\nb\n", "line 4: expected 2 cells"},
+        Row{"a,2\nnode,weight\nz,1\n", "line 1: this row is above the header"},
+        Row{"node,zone\na,x\nnode,zone\n", "line 3: the header is repeated"},
+        Row{"node,weight\na,2\nb,1\nGrand Total,3\n", "line 4: \"Grand Total\" looks like a total"},
+        Row{"a 2\nb 1\nSumme 3\n", "line 3: \"Summe\" looks like a total"},
+        Row{"server\na\n", "line 1: \"server\" looks like a header"},
+        Row{"ip\n10.0.0.1\n10.0.0.2\n", "line 1: \"ip\" looks like a header"},
+        Row{"node\n----\na\n", "line 2: \"----\" looks like a dividing line"},
+        Row{"node,capacity\na,2\n", "\"capacity\" may be the weight"},
+        Row{"node,Availability Zone\na,x\n", "may be the zone"},
+        Row{"node,status\na,retired\n", "may be whether the node is a member"},
+        Row{"name,address\na,b\n", "the columns \"name\" and \"address\" mean the same"},
+        Row{"node,zone\na,x\nb,\n", "line 3: only one of \"a\" and \"b\" has a zone"},
+        Row{"node,zone\na,x\nb,X\n", "differ only in case"},
+        Row{"node,zone\na,x # old\n", "has a comment"},
+        Row{"node,remarks\na,\"one\nb,two\"\n", "line 2: the quote"},
+        Row{"a\u00a0\nb\n", "no-break"},
+        Row{"a|2\nb|1\n", "is not a valid node name"},
         Row{"Knoten;Gewicht\na;2,5\nb;1\n", "which holds the nodes and which the weights"},
         Row{"host,port\na,1\nb,2\n", "unknown column \"port\""},
         Row{"node;weight\na;2,5\n", "the weight \"2,5\" is malformed: use a decimal point, as in 2.5"},
         Row{"a=2,5\n", "a=2,5: write a weight with a decimal point"},
         Row{"server a:80 weight=5;\n", "\"server a:80 weight\" is not a valid node name"},
-        Row{"a:\nb:\n", "is not a valid node name"},
-        Row{"- name: a\n  weight: 2\n", "line 1: expected one name in each item of the YAML list"},
-        Row{"[\"a\", \"b\"", "is truncated (line 1)"}, Row{"{a,b}", "a key needs quotes: \"a\""},
+        Row{"a:\nb:\n", "expected the weight of this node"},
+        Row{"[\"a\", \"b\"", "is truncated (line 1)"},
+        Row{"{a,b}", "a key needs quotes: \"a\""},
         Row{"{\"a\": [1]}", "expected the weight of this node"},
-        Row{"[{\"name\": \"a\", \"port\": 1}]", "unknown key for a node"},
+        Row{"[{\"name\": \"a\", \"port\": 1}]", "unknown key \"port\""},
         Row{"{\"a\": 2, \"a\": 1}", "duplicate key \"a\""}}) {
     CAPTURE(row.text);
     const std::string path = folder.write("nodes", row.text);

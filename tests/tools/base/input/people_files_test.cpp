@@ -26,7 +26,7 @@ TEST_CASE("keys are the same keys with a byte order mark and with blank lines") 
   for (const char* keys : {"keys-bom.txt", "keys-blank-lines.txt"}) {
     const Ran ran = orrery({"hash", "--nodes", "a,b,c", "--keys", file(keys)});
     CHECK(ran.out == placed);
-    CHECK(ran.err.empty());
+    CHECK_FALSE(has(ran.err, "note"));
   }
 }
 
