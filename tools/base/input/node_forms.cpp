@@ -3,6 +3,7 @@
 #include "tools/base/input/node_forms.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 #include <map>
@@ -118,6 +119,12 @@ bool looks_like_label(std::string_view name, std::span<const hashing::Member> ot
           (is_capitalized(name) && std::ranges::none_of(others, is_capitalized, &hashing::Member::name)));
 }
 
+bool has_invisible_characters(std::string_view text) {
+  const auto is_in_text = [&](std::string_view space) { return text.contains(space); };
+  return trimmed(text) != sim::one_line(text) ||
+         std::ranges::any_of(std::array{"\u00a0", "\u200b", "\u202f", "\ufeff"}, is_in_text);
+}
+
 /// A cell with the header of its column, or a member of an object.
 struct NodeField {
   std::string key;
@@ -209,12 +216,12 @@ class NodeListReader {
     if (has_one_of(total_words, node.name, " :")) refuse_label(place, node, "a total");
     if (trimmed(node.name, "-=_*+.~").empty()) refuse_label(place, node, "a dividing line");
     for (const std::string& text : {node.name, node.zone})
-      for (const std::string_view invisible : {"\u00a0", "\u200b", "\u202f", "\ufeff"})
-        if (text.contains(invisible))
-          throw BadInput(fmt::format("{}: \"{}\" contains a no-break or zero-width space; remove it", place, text));
-    if (const std::string& first = zones_.try_emplace(sim::lower_case(node.zone), node.zone).first->second;
-        first != node.zone)
-      throw BadInput(fmt::format(R"({}: the zones "{}" and "{}" differ only in case)", place, first, node.zone));
+      if (has_invisible_characters(text))
+        throw BadInput(fmt::format("{}: \"{}\" has an invisible character, such as a no-break space; remove it", place,
+                                   scenario::quotable(text)));
+    const std::string plain_zone = sim::lower_case(trimmed(node.zone, "."));
+    if (const std::string& first = zones_.try_emplace(plain_zone, node.zone).first->second; first != node.zone)
+      throw BadInput(fmt::format(R"({}: the zones "{}" and "{}" are almost the same)", place, first, node.zone));
     result_.nodes.push_back(std::move(node));
   }
 
@@ -434,7 +441,7 @@ class NodeListReader {
 
   const GivenList& list_;
   std::vector<std::string_view> lines_;       // without comments and blank lines
-  std::map<std::string, std::string> zones_;  // the first spelling of each, by its lower case
+  std::map<std::string, std::string> zones_;  // the first spelling, by name in lower case and without periods
   std::size_t counted_to_ = 0;                // there are `newlines_` before this offset
   std::size_t newlines_ = 0;
   NodeList result_;

@@ -120,7 +120,7 @@ TEST_CASE("nodes with ambiguous names are rejected") {
         Row{"node,status\na,retired\n", "may be whether the node is a member"},
         Row{"name,address\na,b\n", "the columns \"name\" and \"address\" mean the same"},
         Row{"node,zone\na,x\nb,\n", "line 3: only one of \"a\" and \"b\" has a zone"},
-        Row{"node,zone\na,x\nb,X\n", "differ only in case"},
+        Row{"node,zone\na,x\nb,X\n", "are almost the same"},
         Row{"node,zone\na,x # old\n", "has a comment"},
         Row{"node,remarks\na,\"one\nb,two\"\n", "line 2: the quote"},
         Row{"a\u00a0\nb\n", "no-break"},
