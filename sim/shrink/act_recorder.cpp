@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "algorithms/process/enum_names.hpp"
+#include "algorithms/process/tcp_server.hpp"
 #include "sim/explore/acts.hpp"
 #include "sim/plan/fault_kinds.hpp"
 
@@ -53,9 +54,11 @@ void ActRecorder::on_status(const World& world, NodeId node, Status status, std:
       {.move = {ActKind::crash, node}, .picks = std::exchange(of_crash_, {}), .lose = loss_in_crash(world, node, why)});
 }
 
-/// How much unsynced data survives is random. If all of it did, nothing was lost.
+/// How much unsynced data survives is random. If all of it did, nothing was lost. But the peers of a TcpServer can tell
+/// a power failure from a kill.
 Lose ActRecorder::loss_in_crash(const World& world, NodeId node, std::string_view why) const {
   const Lose lose = value_named<Lose>(why.substr(0, why.find(':'))).value_or(Lose::unsynced);
+  if (dynamic_cast<const TcpServer*>(&world.process(node)) != nullptr) return lose;
   const bool has_kept_all = !appended_.empty() && world.truly_durable(node) >= appended_[node.value];
   return has_kept_all && lose != Lose::all ? Lose::nothing : lose;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "algorithms/process/tcp_server.hpp"
 #include "sim/world/crash_context.hpp"
 #include "sim/world/event_text.hpp"
 #include "sim/world/node_picker.hpp"
@@ -24,6 +25,29 @@ bool shows_participation(const WorldSetup& setup, const Node& node, NodeId peer)
   if (!setup.nodes[node.id.value].server || other.server || !other.group.empty() || node.counts.syncs > 0) return true;
   return setup.system == nullptr || setup.system->rank_field.empty() ||
          std::ranges::count(setup.system->operations, OperationRole::change, &OperationSpec::role) == 0;
+}
+
+/// Null unless the node's process is one.
+TcpServer* tcp_server_of(const Node& node) { return node.process ? dynamic_cast<TcpServer*>(&*node.process) : nullptr; }
+
+/// What the kernel of a node that is down replies to a message; empty: nothing.
+Message kernel_answer(const Node& node, const Message& message) {
+  if (node.machine != nullptr) return node.machine->answer(message);
+  const TcpServer* const server = tcp_server_of(node);
+  return server != nullptr ? server->answer(message) : Message();
+}
+
+/// Returns the resets for the requests in progress, and for those that arrived during a pause.
+std::vector<Send> kill_tcp_server(Node& node) {
+  TcpServer* const server = tcp_server_of(node);
+  if (server == nullptr) return {};
+  std::vector<Send> resets = server->kill();
+  for (const Event& event : node.parked) {
+    if (event.kind != EventKind::deliver) continue;
+    if (Message answer = server->answer(event.message); !answer.empty())
+      resets.push_back({event.from, std::move(answer), {}});
+  }
+  return resets;
 }
 
 }  // namespace
@@ -275,8 +299,11 @@ void World::restart(NodeId id) {
 
 void World::crash(NodeId id, Lose lose) {
   if (nodes_[id].status == Status::crashed) return;
+  const std::vector<Send> resets = lose == Lose::nothing ? kill_tcp_server(nodes_.write(id)) : std::vector<Send>();
   go_down(id, Status::crashed, nodes_.write(id).crash_disk(context(), lose));
   crash_machine(id, lose);
+  const RandomChoices::Scope scope(choices_);
+  for (const Send& reset : resets) transport_.send(context(), nodes_[id], reset.to, reset.message);
 }
 
 void World::halt(NodeId id, std::string_view reason) {
@@ -333,10 +360,10 @@ void World::begin_disk_fault(NodeId id, const DiskFault& fault) {
 bool World::arrives(const Event& delivery) {
   if (transport_.arrives(context(), delivery, nodes_[delivery.node])) return true;
   const Node& node = nodes_[delivery.node];
-  if (node.is_down() && node.machine != nullptr && !network().link(delivery.from, node.id).cut) {
+  if (!node.is_down() || network().link(delivery.from, node.id).cut) return false;
+  if (const Message answer = kernel_answer(node, delivery.message); !answer.empty()) {
     const RandomChoices::Scope scope(choices_);
-    const Message answer = node.machine->answer(delivery.message);
-    if (!answer.empty()) transport_.send(context(), node, delivery.from, answer);
+    transport_.send(context(), node, delivery.from, answer);
   }
   return false;
 }
