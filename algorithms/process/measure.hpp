@@ -36,7 +36,7 @@ struct MeasureSpec {
     const Type* fact;
     NodeId (*subject)(const Message& fact);
   };
-  /// The fact with which a node begins the time that a value measures. Until the node reports that value, it is open.
+  /// The fact with which a node begins a time that a value measures. Each is open until the node next reports a value.
   struct Start {
     const Type* fact = nullptr;
     bool (*counts)(const Message& fact) = nullptr;  ///< null: every such fact does
@@ -47,14 +47,14 @@ struct MeasureSpec {
   Kind kind{};
   const Type* fact = nullptr;  ///< all but vacancy need it
   std::string field{};         ///< of the fact; total and value need it
-  std::string role{};          ///< vacancy; of a value: it is open while this role is vacant and no such fact has come
+  std::string role{};          ///< vacancy; of a delay: only the failure of a node in this role counts
   std::string subject{};       ///< the field that names the node it is about: of delay, spread, gap, a value over time
   Subject whose = Subject::any;
   /// delay, spread, gap: counted in so many of this option, a duration, one that has begun as a whole.
   std::string per{};
   std::string title{};            ///< for axes and legends, in a few words of plain English; empty: `about` will do
   std::vector<Report> reports{};  ///< count, delay: in place of `fact` and `subject`
-  std::vector<const Type*> releases{};  ///< takeover: the facts with which a node gives up what their field names
+  std::vector<const Type*> releases{};  ///< takeover: the facts that give up a hold; delay: those that retract a report
   Start start{};                        ///< value
 };
 
