@@ -46,7 +46,7 @@ std::vector<AddedNodes> store_nodes() {
            0,
            1000,
            {process_spec<failover::Node>()},
-           {"beat", "ship", "lease", "promotion", "service"}},
+           {"beat", "ship", "lease", "promotion", "service", "renewal"}},
           {"sentinels", "monitor the nodes of the store and decide which is primary", "w", 0, 64,
            failover::monitor_specs(), failover::monitor_timers()},
           {"controllers",

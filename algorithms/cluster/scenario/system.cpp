@@ -24,6 +24,7 @@
 #include "algorithms/cluster/monitoring/protocol/monitor.hpp"
 #include "algorithms/cluster/monitoring/scenario/labels.hpp"
 #include "algorithms/cluster/scenario/store.hpp"
+#include "algorithms/failover/invariants/budget.hpp"
 #include "algorithms/failover/invariants/claims.hpp"
 #include "algorithms/failover/mutants/mutants.hpp"
 #include "algorithms/failover/reference/rules.hpp"
@@ -145,6 +146,7 @@ std::vector<std::string> promised_by(const Config& config) {
   if (config.store == nullptr) return names;
   for (const auto& infos : {failover::claim_infos(), failover::rule_infos()})
     for (const ClaimInfo& info : infos) names.emplace_back(info.name);
+  names.emplace_back(failover::message_budget_info.name);
   std::erase(names, "failover.writes_again");  // cluster.recovers demands more, and also waits for the balancers
   if (config.store->is_linearizable()) names.emplace_back("linearizable");
   return names;
@@ -207,6 +209,7 @@ Parts bind(const SystemSetup& setup) {
     if (shared->store == nullptr) return judges;
     judges.push_back(failover::make_judge(shared->store));
     judges.push_back(failover::make_rule_judge(shared->store));
+    judges.push_back(make_budget_checker(failover::store_budget(shared->store)));
     return judges;
   };
   return parts;
@@ -319,6 +322,7 @@ std::vector<BundleSpec> bundles() {
   BundleSpec store{"failover", {}};
   for (const ClaimInfo& info : failover::claim_infos()) store.claims.emplace_back(info.name);
   for (const ClaimInfo& info : failover::rule_infos()) store.claims.emplace_back(info.name);
+  store.claims.emplace_back(failover::message_budget_info.name);
   return {std::move(cluster), std::move(monitors), std::move(store), reference_bundle(failover::rule_infos())};
 }
 

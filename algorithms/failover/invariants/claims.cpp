@@ -78,7 +78,7 @@ bool FailoverJudge::concerns(const Step& step) const {
   if (step.kind == EventKind::deliver)
     if (step.message->as<Ship>() != nullptr || step.message->as<ShipReply>() != nullptr ||
         step.message->as<Vote>() != nullptr || step.message->as<NodeBeat>() != nullptr ||
-        step.message->as<HandOver>() != nullptr)
+        step.message->as<HandOver>() != nullptr || step.message->as<NodeKilled>() != nullptr)
       return true;
   return std::any_of(step.effects.begin(), step.effects.end(), [&](const Effect& effect) {
     const auto* send = std::get_if<Send>(&effect);

@@ -99,6 +99,9 @@ void Heard::follow(const Step& step, const Config& config) {
   }
   if (step.kind == EventKind::deliver) {
     if (const auto* beat = step.message->as<NodeBeat>()) hear(step, config, *beat);
+    if (const auto* killed = step.message->as<NodeKilled>(); killed != nullptr && config.options.is_sentinel())
+      if (HeardNode& node = told.nodes[step.from.value]; killed->boot == node.last.boot)
+        node.heard = std::min(node.heard, step.now - config.options_of(step.from).heartbeat);
     if (const auto* vote = step.message->as<Vote>()) {
       auto& asks = shards_[vote->shard].asks;
       const auto own = asks.find({vote->epoch, step.node});

@@ -8,6 +8,7 @@
 #include "algorithms/failover/protocol/monitor.hpp"
 #include "algorithms/failover/protocol/node.hpp"
 #include "algorithms/failover/protocol/operators.hpp"
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/process/seen_by_claims.hpp"
 #include "algorithms/process/visit.hpp"
 
@@ -71,12 +72,18 @@ DeadlineTerms recovery_terms(Claim claim, const Config& config, const ScenarioDe
   const std::int64_t split_votes = config.log == nullptr ? 6 : 0;
   // Monitors take turns to close an unfinished epoch.
   const std::int64_t turns = claim == Claim::primary_heeded ? std::ssize(cast.monitors) : 0;
+  const bool is_sentinel = config.options.is_sentinel();
+  const std::int64_t split_vote_timeouts = is_sentinel ? 2 * split_votes : split_votes / 2;
   DeadlineTerms terms{
-      {3 * failovers + std::max(split_votes / 2, turns), "failover_timeout", of_all(&Options::failover_timeout)},
+      {3 * failovers + std::max(split_vote_timeouts, turns), "failover_timeout", of_all(&Options::failover_timeout)},
       {failovers + 1, "fencing", config.longest(cast.monitors, &Options::fencing_time)},
       {failovers + split_votes, "heartbeat", of_all(&Options::heartbeat)},
       {6 * failovers, "round trip", delays.round_trip}};
   std::ranges::copy(coordinator_terms(config, delays, failovers + split_votes), std::back_inserter(terms));
+  if (is_sentinel) {
+    terms.push_back({failovers + split_votes, "Sentinel's random delay", sentinel::desync_max});
+    terms.push_back({1, "Sentinel's TILT mode", sentinel::tilt_period});
+  }
   if (claim == Claim::primary_heeded) return terms;
   terms.push_back({failovers, "dead_after", config.longest(cast.monitors, &Options::dead_after)});
   terms.push_back(

@@ -1,5 +1,6 @@
 # The checkers.
 failover_sources += files(
+  'budget.cpp',
   'claim_infos.cpp',
   'claims.cpp',
   'ghost.cpp',

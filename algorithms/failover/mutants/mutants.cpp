@@ -149,6 +149,9 @@ namespace orrery::failover {
       {"failover.idle_replica_dropped",
        "a new primary considers its replicas lagging until the first write, although they have its whole log",
        "failover.stays_in_sync", "a bug that Orrery's own implementation had"},
+      {"failover.ships_on_every_reply",
+       "a primary answers each of a replica's replies with a shipment, even an empty one", "failover.message_budget",
+       "invented for Orrery, not taken from a bug report"},
   };
 }
 

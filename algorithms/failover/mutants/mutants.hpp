@@ -69,6 +69,7 @@ enum class Mutant : std::uint8_t {
   boot_time_trusted,
   transfer_retried_forever,
   idle_replica_dropped,
+  ships_on_every_reply,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

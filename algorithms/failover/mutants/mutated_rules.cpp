@@ -34,6 +34,9 @@ class MutatedRules final : public Rules {
   Index next_after_heartbeat(const Follower& follower) const override {
     return on(Mutant::loss_unnoticed) ? follower.next : Rules::next_after_heartbeat(follower);
   }
+  bool ships_after_reply(const Follower& follower, Index last) const override {
+    return on(Mutant::ships_on_every_reply) || Rules::ships_after_reply(follower, last);
+  }
   bool accepts_entries(Epoch shipped, Epoch followed) const override {
     return on(Mutant::old_epoch_taken) || Rules::accepts_entries(shipped, followed);
   }

@@ -84,6 +84,12 @@ struct Candidate {
   bool in_sync = false;
   ORRERY_DESCRIBE(Candidate, shard, epoch, of, last_epoch, last_index, in_sync);
 };
+/// The node was promoted in place of another. A primary that only continues in a new epoch does not report this.
+struct Promoted {
+  Shard shard = 0;
+  Epoch epoch{};
+  ORRERY_DESCRIBE(Promoted, shard, epoch);
+};
 /// The node was promoted and is catching up before it takes over.
 struct CatchingUp {
   Shard shard = 0;

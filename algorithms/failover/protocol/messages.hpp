@@ -30,6 +30,11 @@ struct BeatAck {
   ShardConfig config;
   ORRERY_DESCRIBE(BeatAck, sent, granted, config);
 };
+/// The kernel of a killed node has closed its connection to a monitor.
+struct NodeKilled {
+  Duration boot{};  ///< as in NodeBeat
+  ORRERY_DESCRIBE(NodeKilled, boot);
+};
 /// A shard whose primary of that epoch does not serve, in the sender's view.
 struct Vacancy {
   Shard shard = 0;
@@ -183,8 +188,8 @@ struct Outgoing {
 };
 
 using NodeWire = std::variant<BeatAck, Promote, HandOver, Configured, Ship, ShipReply, PowerOff, kv::Request>;
-using MonitorWire = std::variant<NodeBeat, Hello, AskVote, Vote, LeaseLeft, Configure, Configured, HandedOver,
-                                 FenceReport, TransferOrder>;
+using MonitorWire = std::variant<NodeBeat, NodeKilled, Hello, AskVote, Vote, LeaseLeft, Configure, Configured,
+                                 HandedOver, FenceReport, TransferOrder>;
 using ControllerWire = std::variant<FenceOrder, Outgoing>;
 using ClientWire = std::variant<Answer, Announce, TransferDone>;
 

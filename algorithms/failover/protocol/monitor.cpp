@@ -45,9 +45,10 @@ void Monitor::on_start(Context& context, const Durable& durable) {
     if (reboot && view.config.epoch > config_->first_config(view.config.shard).epoch)
       view.blocked_until = context.now() + options().recovery_block;
     // What it was about to do before is over, and so it waits as a voter does.
-    if (reboot) view.quiet_until = context.now() + options().voter_wait();
+    if (reboot && !options().is_product()) view.quiet_until = context.now() + options().voter_wait();
     if (reboot) spare(context, view);
   }
+  if (options().is_sentinel()) state.ticked = context.wall();
   context.set_timer(hello_timer, options().heartbeat);
   arm(context);
 }
@@ -77,6 +78,10 @@ void Monitor::on_timer(Context& context, TimerId timer) {
   if (timer == hello_timer) {
     say_hello(context);
     context.set_timer(hello_timer, options().heartbeat);
+    if (options().is_sentinel()) {
+      check_tilt(context);
+      repeat_vote_requests(context);
+    }
   }
   look(context);
 }
@@ -141,6 +146,7 @@ void Monitor::agree_to(Context& context, const ShardConfig& config) {
     view.block_told = false;
     view.stands_at.reset();
     view.well_since.reset();
+    if (options().is_product()) view.quiet_until = context.now();
     if (view.attempt && view.attempt->phase == Phase::voting) view.attempt.reset();
     if (failed_over) view.blocked_until = context.now() + options().recovery_block;
     // No hand-over can have come to nothing since a primary was chosen in this very epoch.

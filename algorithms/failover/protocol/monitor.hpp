@@ -40,7 +40,8 @@ struct Watched {
   NodeBeat last;  ///< what it said
   Index mark{};   ///< what the primary had when the node last had all of the mark before
   Monotonic marked{};
-  ORRERY_DESCRIBE_AS("WatchedNode", Watched, node, heard, missed, belief, last, mark, marked);
+  bool killed = false;  ///< since its last heartbeat
+  ORRERY_DESCRIBE_AS("WatchedNode", Watched, node, heard, missed, belief, last, mark, marked, killed);
 };
 
 /// Another monitor's word that a shard is vacant.
@@ -114,8 +115,10 @@ struct MonitorState {
   std::vector<Monotonic> greeted;  ///< by rank: when each monitor last said hello
   bool leads_log = false;          ///< where a log decides: and knows all that is committed
   std::vector<Message> proposals;  ///< commands for the log, until the end of the event
+  Wall ticked{};                   ///< Sentinel: when its periodic timer last fired
+  Monotonic tilted_until{};        ///< Sentinel: the end of TILT mode
   ORRERY_DESCRIBE_AS("FailoverMonitorState", MonitorState, durable, voteless, watched, shards, greeted, leads_log,
-                     proposals);
+                     proposals, ticked, tilted_until);
 };
 
 struct Registry;
@@ -132,6 +135,7 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   void on_timer(Context& context, TimerId timer) override;
   void on_durable(Context& context, Lsn upto) override;
   void on(Context& context, NodeId from, const NodeBeat& beat);
+  void on(Context& context, NodeId from, const NodeKilled& killed);
   void on(Context& context, NodeId from, const Hello& hello);
   void on(Context& context, NodeId from, const AskVote& ask);
   void on(Context& context, NodeId from, const Vote& vote);
@@ -163,6 +167,8 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   void to_others(Context& context, const Message& message, bool after_disk);
 
   // monitor_watch.cpp
+  void check_tilt(Context& context);
+  [[nodiscard]] bool may_resume(const ShardView& view);
   void look(Context& context);
   [[nodiscard]] Monotonic next_miss(const Watched& node) const;
   void look_at_beats(Context& context);
@@ -177,6 +183,9 @@ class Monitor final : public ProcessOf<Monitor, MonitorWire> {
   // monitor_election.cpp
   [[nodiscard]] bool may_stand(Context& context, const ShardView& view) const;
   void consider(Context& context, ShardView& view);
+  [[nodiscard]] Duration election_delay(Context& context, const ShardView& view);
+  void wait_after_vote(Context& context, ShardView& view) const;
+  void repeat_vote_requests(Context& context);
   void look_at_open_epoch(Context& context, ShardView& view);
   [[nodiscard]] bool hears_majority(Context& context) const;
   void stand(Context& context, ShardView& view, NodeId planned_to);

@@ -15,7 +15,8 @@ namespace orrery::failover {
 
 namespace {
 constexpr Site site_election("failover.election_delay", Site::Kind::breaks_symmetry);
-}
+constexpr Site site_desync("failover.desync", Site::Kind::breaks_symmetry);
+}  // namespace
 
 /// Whether the monitor could become coordinator, given a reason.
 bool Monitor::may_stand(Context& context, const ShardView& view) const {
@@ -32,8 +33,34 @@ void Monitor::consider(Context& context, ShardView& view) {
     return view.stands_at.reset();
   }
   if (by_log()) return stand(context, view, no_node);  // only the Raft leader can
-  if (!view.stands_at) view.stands_at = context.now() + context.pick(site_election, options().election_delay);
+  if (!view.stands_at) view.stands_at = context.now() + election_delay(context, view);
   if (context.now() >= *view.stands_at) stand(context, view, no_node);
+}
+
+/// The products split a vote only if messages are slow: a Sentinel that is first to miss the primary learns of the
+/// quorum a second later than the next, and Patroni has no vote. So here each monitor has its own part of the range.
+Duration Monitor::election_delay(Context& context, const ShardView& view) {
+  const DurationRange range = options().election_delay;
+  if (!options().is_product()) return context.pick(site_election, range);
+  const Duration part = (range.max - range.min) / std::ssize(config_->cast.monitors);
+  const Duration turn = part * config_->monitor_rank(self_);
+  if (options().is_sentinel() && may_resume(view)) return turn;  // a restarted Redis serves at once
+  // Patroni's shortest delay is its wait for the old primary's REST API, which ends when the connection is refused.
+  const bool is_refused = options().is_patroni() && watched(view.config.primary).killed;
+  return (is_refused ? Duration(0) : range.min) + turn + context.pick(site_election, DurationRange{Duration(0), part});
+}
+
+void Monitor::wait_after_vote(Context& context, ShardView& view) const {
+  view.quiet_until = rules().election_after_vote(view, options(), context.now());
+  if (options().desync_max() > Duration(0))
+    view.quiet_until += context.pick(site_desync, DurationRange{Duration(0), options().desync_max()});
+}
+
+void Monitor::repeat_vote_requests(Context& context) {
+  if (by_log()) return;
+  for (const ShardView& view : state.shards)
+    if (view.attempt && view.attempt->phase == Phase::voting && context.now() < view.attempt->due)
+      to_others(context, Message::of(AskVote{view.config.shard, view.attempt->epoch}), false);
 }
 
 /// If a newer epoch than the primary's was never completed, lets the primary continue in a new epoch.
@@ -77,9 +104,10 @@ void Monitor::stand(Context& context, ShardView& view, NodeId planned_to) {
   attempt.best = view.config;
   attempt.began = context.now();
   attempt.phase_began = context.now();
-  attempt.due = context.now() + options().failover_timeout / 2;
+  attempt.due = context.now() + options().vote_timeout();
   view.attempt = attempt;
   if (by_log()) return propose(Message::of(OpenEpoch{view.config.shard, attempt.epoch}));
+  if (options().is_sentinel() && !attempt.planned && !may_resume(view)) wait_after_vote(context, view);
   view.promised = attempt.epoch;
   view.voted_for = context.self();
   view.vote_lsn = context.append(Message::of(Promised{view.config.shard, view.promised, view.voted_for}));
@@ -97,7 +125,7 @@ void Monitor::on(Context& context, NodeId from, const AskVote& ask) {
     if (view.attempt && rules().is_superseded(*view.attempt, ask.epoch)) drop(context, view, Duration(0));
     view.promised = ask.epoch;
     view.voted_for = from;
-    view.quiet_until = rules().election_after_vote(view, options(), context.now());
+    wait_after_vote(context, view);
     view.stands_at.reset();
     context.append(Message::of(Promised{ask.shard, ask.epoch, from}));
     context.observe(Voted{ask.shard, ask.epoch, from});

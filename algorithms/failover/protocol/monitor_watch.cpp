@@ -2,8 +2,10 @@
 // itself, then with a quorum. A primary that lives and does not serve (it has booted anew, or was never promoted)
 // leaves its shard vacant too.
 #include <algorithm>
+#include <utility>
 
 #include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/failover/protocol/rules.hpp"
 
 namespace orrery::failover {
@@ -11,10 +13,14 @@ namespace orrery::failover {
 void Monitor::on(Context& context, NodeId from, const NodeBeat& beat) {
   Watched& node = watched(from);
   if (!rules().accepts_heartbeat(node, beat)) return;
+  ShardView& view = state.shards[config_->shard_of[from.value]];
+  if (options().is_product() && from == view.config.primary && beat.boot != node.last.boot && !beat.leading)
+    view.quiet_until = context.now();
   node.heard = context.now();
   node.missed = 0;
+  node.killed = false;
   node.last = beat;
-  const Watched& leader = watched(state.shards[config_->shard_of[from.value]].config.primary);
+  const Watched& leader = watched(view.config.primary);
   if (beat.last_index >= std::min(node.mark, leader.last.last_index)) {
     node.mark = leader.last.last_index;
     node.marked = context.now();
@@ -23,12 +29,32 @@ void Monitor::on(Context& context, NodeId from, const NodeBeat& beat) {
     node.belief = Belief::alive;
     context.observe(BeliefChanged{from, Belief::alive});
   }
-  ShardView& view = state.shards[config_->shard_of[from.value]];
   const bool is_primary = view.config.primary == from && beat.leading && beat.epoch == view.config.epoch &&
                           view.promised <= beat.epoch && !state.voteless;
   if (view.config.primary == from && beat.serving && beat.epoch == view.config.epoch) view.served = context.now();
   context.send(from, Message::of(BeatAck{beat.sent, is_primary ? beat.epoch : Epoch{}, view.config}));
   look(context);
+}
+
+/// Sentinel reconnects and pings at once, so its timeout starts now instead of at the next heartbeat.
+void Monitor::on(Context& context, NodeId from, const NodeKilled& killed) {
+  Watched& node = watched(from);
+  if (killed.boot != node.last.boot || node.last == NodeBeat{}) return;
+  node.killed = true;
+  if (options().is_sentinel()) node.heard = std::min(node.heard, context.now() - config_->options_of(from).heartbeat);
+  look(context);
+}
+
+void Monitor::check_tilt(Context& context) {
+  const Duration elapsed = context.wall() - std::exchange(state.ticked, context.wall());
+  if (elapsed < Duration(0) || elapsed > options().heartbeat + sentinel::tilt_trigger)
+    state.tilted_until = context.now() + sentinel::tilt_period;
+}
+
+/// Whether the primary is back from a restart, and only waits for a new epoch.
+bool Monitor::may_resume(const ShardView& view) {
+  const NodeBeat& last = watched(view.config.primary).last;
+  return options().resume_on_restart && !last.leading && last.epoch == view.config.epoch;
 }
 
 void Monitor::look(Context& context) {
@@ -73,8 +99,8 @@ void Monitor::look_at_vacancy(Context& context, ShardView& view) {
   // Who was promoted and works to take over is given more time.
   const bool at_it = primary.last.leading && primary.last.epoch == view.config.epoch;
   const Duration patience = at_it ? options().dead_after + options().failover_timeout : options().dead_after;
-  const bool has_restarted = !primary.last.leading && primary.last.epoch == view.config.epoch;
-  const bool vacant = rules().is_down(primary) || idle >= patience || (has_restarted && options().resume_on_restart);
+  const bool has_failed = rules().is_down(primary) || idle >= patience;
+  const bool vacant = (has_failed && context.now() >= state.tilted_until) || may_resume(view);
   if (vacant == view.vacant) return;
   view.vacant = vacant;
   context.observe(VacancyBelieved{view.config.shard, view.config.epoch, view.config.primary, vacant});

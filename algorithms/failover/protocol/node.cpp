@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "algorithms/failover/protocol/caller.hpp"
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/failover/protocol/records.hpp"
 #include "algorithms/failover/protocol/rules.hpp"
 #include "algorithms/kv/commands.hpp"
@@ -46,6 +47,14 @@ void Node::on_start(Context& context, const Durable& durable) {
   beat(context);
 }
 
+std::vector<Send> Node::resets() const {
+  std::vector<Send> resets;
+  if (options().is_product())
+    for (const NodeId monitor : config_->cast.monitors)
+      resets.push_back({monitor, Message::of(NodeKilled{state.boot}), {}});
+  return resets;
+}
+
 bool Node::replay(const Durable& durable, std::uint64_t count) {
   for (std::uint64_t i = 0; i < count; ++i) {
     const JournalRecord& record = durable.records[i];
@@ -79,6 +88,7 @@ void Node::on_timer(Context& context, TimerId timer) {
   if (timer == beat_timer) return beat(context);
   if (timer == ship_timer) return ship_round(context);
   if (timer == lease_timer) return look_at_authority(context);
+  if (timer == renewal_timer) return retry_renewal(context);
   if (timer == promotion_timer) {
     state.caught_up = true;
     return look_at_authority(context);
@@ -116,6 +126,8 @@ void Node::beat(Context& context) {
       follower.answered = false;
       ship_to(context, follower);
     }
+    if (options().is_patroni() && options().fencing == Fencing::lease)
+      context.set_timer(renewal_timer, patroni::renewal_retry);
   }
   context.set_timer(beat_timer, options().heartbeat);
 }

@@ -19,6 +19,7 @@
 #include "algorithms/kv/machine.hpp"
 #include "algorithms/process/process.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/process/tcp_server.hpp"
 
 namespace orrery::failover {
 
@@ -105,13 +106,14 @@ struct NodeState {
                      waiting, queue);
 };
 
-class Node final : public ProcessOf<Node, NodeWire> {
+class Node final : public ProcessOf<Node, NodeWire>, public TcpServer {
  public:
   static constexpr TimerId beat_timer{0};
   static constexpr TimerId ship_timer{1};
   static constexpr TimerId lease_timer{2};
   static constexpr TimerId promotion_timer{3};
   static constexpr TimerId service_timer{4};
+  static constexpr TimerId renewal_timer{5};
 
   /// REQUIRES: config is not null and `self` is one of its nodes.
   Node(std::shared_ptr<const Config> config, NodeId self)
@@ -149,6 +151,9 @@ class Node final : public ProcessOf<Node, NodeWire> {
   [[nodiscard]] bool syncs() const { return config_->options.replication == Replication::sync; }
 
   // node.cpp
+  [[nodiscard]] std::vector<Send> resets() const override;
+  /// Clients retry at their own pace, so a refusal changes nothing for them.
+  [[nodiscard]] Message refusal(const Message&) const override { return {}; }
   bool replay(const Durable& durable, std::uint64_t count);
   void label_disk(Context& context, bool whole);
   void beat(Context& context);
@@ -163,6 +168,7 @@ class Node final : public ProcessOf<Node, NodeWire> {
   void promise(Context& context);
   void lead(Context& context, const ShardConfig& config);
   [[nodiscard]] Monotonic lease_until() const;
+  void retry_renewal(Context& context);
   void look_at_authority(Context& context);
   void abdicate(Context& context, Cause cause);
   void give_way(Context& context);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "algorithms/failover/protocol/node.hpp"
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/failover/protocol/records.hpp"
 #include "algorithms/failover/protocol/rules.hpp"
 
@@ -32,6 +33,8 @@ void Node::follow(Context& context, Epoch epoch, NodeId primary, Cause cause) {
 }
 
 void Node::lead(Context& context, const ShardConfig& config) {
+  if (config.reign > std::max(state.promoted, config_->first_config(shard_).epoch))
+    context.observe(Promoted{shard_, config.epoch});
   state.epoch = config.epoch;
   state.promoted = config.epoch;
   state.primary = self_;
@@ -93,6 +96,11 @@ Monotonic Node::lease_until() const {
       begin = sent;
   }
   return begin == Monotonic::min() ? begin : begin + options().lease;
+}
+
+/// Repeats the last heartbeat unless it has renewed the lease. The one before it is at least twice as old.
+void Node::retry_renewal(Context& context) {
+  if (state.leading && lease_until() <= context.now() - 2 * patroni::renewal_retry + options().lease) beat(context);
 }
 
 /// Authority: it leads, has caught up, its promise is on disk, and with leases one lasts.

@@ -125,7 +125,7 @@ void Node::on(Context& context, NodeId from, const ShipReply& reply) {
   if (follower->match >= follower->mark) follower->lag.reset();
   // Who is to take over gets the rest at once: writes wait for it.
   const bool at_once = options().ship_every == Duration(0) || (state.giving_way && state.giving_way->to == from);
-  if (follower->next <= last_index() && at_once) ship_to(context, *follower);
+  if (rules().ships_after_reply(*follower, last_index()) && at_once) ship_to(context, *follower);
   settle(context);
 }
 

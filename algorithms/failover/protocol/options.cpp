@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/process/digest.hpp"
 
 namespace orrery::failover {
@@ -13,6 +14,12 @@ Duration Options::fencing_time() const {
 }
 
 Duration Options::voter_wait() const { return std::max(2 * failover_timeout, fencing_time() + failover_timeout / 2); }
+
+Duration Options::vote_timeout() const {
+  return is_sentinel() ? std::min(failover_timeout, sentinel::election_timeout) : failover_timeout / 2;
+}
+
+Duration Options::desync_max() const { return is_sentinel() ? sentinel::desync_max : Duration(0); }
 
 Shard Config::shard_of_key(std::string_view key) const { return static_cast<Shard>(name_hash(key) % members.size()); }
 

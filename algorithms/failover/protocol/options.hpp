@@ -73,6 +73,17 @@ struct Options {
   [[nodiscard]] Duration fencing_time() const;
   /// How long a monitor that has voted for another starts no election.
   [[nodiscard]] Duration voter_wait() const;
+  /// How long a candidate waits for votes.
+  [[nodiscard]] Duration vote_timeout() const;
+  /// The most that is added at random to voter_wait().
+  [[nodiscard]] Duration desync_max() const;
+
+  /// See products.hpp.
+  [[nodiscard]] bool is_sentinel() const { return preset == Preset::redis_sentinel_7; }
+  [[nodiscard]] bool is_patroni() const { return preset == Preset::patroni_3; }
+  /// Both products notice when a node is killed. Their monitors start elections without a wait after a boot, and once
+  /// the primary is replaced or has restarted.
+  [[nodiscard]] bool is_product() const { return preset != Preset::none; }
 };
 
 /// What the parts are called in help and errors: a system that has failover within it may have nodes of its own.

@@ -42,6 +42,10 @@ class NodeRules {
   [[nodiscard]] virtual Index next_after_heartbeat(const Follower& follower) const {
     return follower.answered ? follower.next : follower.match + 1;
   }
+  /// Every shipment gets a reply, so one without entries would start an endless exchange.
+  [[nodiscard]] virtual bool ships_after_reply(const Follower& follower, Index last) const {
+    return follower.next <= last;
+  }
   /// A deposed primary must not be able to commit.
   [[nodiscard]] virtual bool accepts_entries(Epoch shipped, Epoch followed) const { return shipped >= followed; }
   /// Two logs with an entry of the same index and epoch are identical up to it.

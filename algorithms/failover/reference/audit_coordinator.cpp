@@ -77,7 +77,7 @@ std::vector<NodeId> MonitorAudit::heirs(const Audit& audit, const Watch& watch) 
 /// No phase of a failover lasts longer than the whole failover, and no monitor backs off for longer than a voter.
 void MonitorAudit::judge_idling(Audit& audit, Watch& watch, bool looks) const {
   const Options& options = audit.options;
-  const Duration rest = options.voter_wait() + options.election_delay.max;
+  const Duration rest = options.voter_wait() + options.desync_max() + options.election_delay.max;
   const Duration phase = options.failover_timeout + options.fence_timeout + 2 * options.lease;
   // It gives up at its next clock check, and backs off from then.
   if (looks && watch.worked && audit.passed(phase, *watch.worked) == Truth::yes) {
@@ -117,8 +117,7 @@ void MonitorAudit::judge_standing(Audit& audit, Watch& watch, Epoch epoch, Lsn l
                voteless_ ? "; it has lost its disk" : "");
   if (watch.voted)
     audit.expect_in_time(Rule::waits_its_time, audit.passed(options.voter_wait(), *watch.voted) != Truth::no,
-                         "starts an election only {} after it voted for another monitor or booted",
-                         audit.step.now - *watch.voted);
+                         "starts an election only {} after it voted or booted", audit.step.now - *watch.voted);
   Standing standing;
   standing.attempt.epoch = epoch;
   standing.attempt.planned = !watch.vacant;
@@ -150,6 +149,8 @@ void MonitorAudit::judge_standing(Audit& audit, Watch& watch, Epoch epoch, Lsn l
                            audit.step.now - *watch.spared);
   }
   if (config.log == nullptr) watch.spared = audit.step.now;
+  if (options.is_sentinel() && config.log == nullptr && watch.vacant && !may_resume(audit, watch))
+    watch.voted = audit.step.now;
   watch.worked = audit.step.now;
   watch.due.reset();
   watch.standing = std::move(standing);
@@ -162,9 +163,9 @@ void MonitorAudit::hear_as_coordinator(Audit& audit, Watch& watch) const {
   Standing& standing = *watch.standing;
   reference::Attempt& attempt = standing.attempt;
   const Shard shard = attempt.basis.shard;
-  const Duration timeout = audit.options.failover_timeout;
+  const Duration timeout = attempt.elected ? audit.options.failover_timeout : audit.options.vote_timeout();
   if (!attempt.elected || attempt.chosen)
-    standing.sure = standing.sure && audit.passed(attempt.elected ? timeout : timeout / 2, standing.since) == Truth::no;
+    standing.sure = standing.sure && audit.passed(timeout, standing.since) == Truth::no;
   if (const auto* lease = delivered<LeaseLeft>(step);
       lease != nullptr && lease->shard == shard && lease->epoch == attempt.epoch)
     standing.leases.push_back({step.from, lease->left, step.now});
@@ -328,6 +329,9 @@ void MonitorAudit::judge_order(Audit& audit, const Send& send) {
                  send.to, fence->of, attempt.basis);
     attempt.ordered = true;
     ++standing->orders;
+    audit.expect(Rule::failover_goes_on, standing->orders <= audit.options.fence_attempts,
+                 "asks {} times to fence {} instead of giving up (option `fence_attempts`)", standing->orders,
+                 fence->of);
     standing->since = audit.step.now;
   } else {
     const auto* promote = message.as<Promote>();

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "algorithms/failover/protocol/monitor.hpp"
+#include "algorithms/failover/protocol/products.hpp"
 #include "algorithms/failover/protocol/registry.hpp"
 #include "algorithms/process/seen_by_claims.hpp"
 #include "algorithms/raft/records.hpp"
@@ -26,6 +27,7 @@ void MonitorAudit::judge(Audit& audit, const std::vector<Cow<MonitorAudit>>& all
       sent.watches = sent.watches || (set != nullptr && set->timer == Monitor::watch_timer);
     }
   if (sent.ticks) audit.tick(audit.options.heartbeat);
+  if (sent.ticks && audit.options.is_sentinel()) follow_tilt(audit);
   if (!audit.follows()) {  // the other monitors' audits still read its log
     for (const Effect& effect : step.effects)
       if (const auto* append = std::get_if<Append>(&effect)) keep_ruling(config, append->record);
@@ -59,6 +61,8 @@ void MonitorAudit::boot(Audit& audit) {
   voteless_ = config.log == nullptr && audit_state.survived == Lsn{};
   signs_.assign(config.shard_of.size(), {{}, now});
   looked_ = now;
+  ticked_ = audit.step.inputs.wall;
+  tilted_.reset();
   log_ = {};
   watches_.assign(config.members.size(), {});
   for (Shard shard = 0; shard < watches_.size(); ++shard) {
@@ -68,7 +72,8 @@ void MonitorAudit::boot(Audit& audit) {
     watch.seen = watch.first_unfit = now;
     watch.served = {now, now};
     watch.reports.resize(config.cast.monitors.size());
-    if (config.log == nullptr && audit_state.survived > Lsn{1}) watch.voted = watch.spared = now;
+    if (config.log == nullptr && audit_state.survived > Lsn{1}) watch.spared = now;
+    if (!audit.options.is_product()) watch.voted = watch.spared;
   }
   for (std::size_t i = 0; i < audit_state.survived.value; ++i) {
     const Message& record = audit_state.journal[i];
@@ -82,6 +87,13 @@ void MonitorAudit::boot(Audit& audit) {
     watch.logged = watch.view.config;
     if (agreed != nullptr && agreed->config.epoch > Epoch{1}) watch.failed_over = {now, now};  // as far as it knows
   }
+}
+
+/// The clock is not steady at such a tick, so the period is counted from the next one.
+void MonitorAudit::follow_tilt(const Audit& audit) {
+  const Duration elapsed = audit.step.inputs.wall - std::exchange(ticked_, audit.step.inputs.wall);
+  if (elapsed < Duration(0) || elapsed - audit.options.heartbeat > sentinel::tilt_trigger)
+    tilted_ = audit.step.now + audit.options.heartbeat;
 }
 
 /// Tracks the monitors' Raft log, if the record belongs to it.
@@ -131,6 +143,7 @@ void MonitorAudit::adopt(const Audit& audit, Watch& watch, const ShardConfig& co
     watch.vacant = false;
     watch.agreed = Truth::no;
     watch.due.reset();
+    if (audit.options.is_product()) watch.voted.reset();
     if (watch.standing && !watch.standing->attempt.elected) watch.standing.reset();
   }
   watch.view.config = config;
@@ -152,7 +165,15 @@ Message MonitorAudit::hear(Audit& audit, bool& looks) {
                            "{} a heartbeat from {} with an earlier boot time, {} after the last one that it accepted",
                            looks ? "accepts" : "ignores", step.from, step.now - sign.heard);
     }
+    Watch& watch = watches_[audit.config.shard_of[step.from.value]];
+    const bool has_restarted = looks && beat->boot != sign.beat.boot && !beat->leading;
+    if (audit.options.is_product() && has_restarted && step.from == watch.view.config.primary) watch.voted.reset();
     if (looks) sign = {*beat, step.now};
+  } else if (const auto* killed = delivered<NodeKilled>(step)) {
+    Sign& sign = signs_[step.from.value];
+    looks = killed->boot == sign.beat.boot && sign.beat != NodeBeat{};
+    if (looks && audit.options.is_sentinel())
+      sign.heard = std::min(sign.heard, step.now - audit.config.options_of(step.from).heartbeat);
   } else if (const auto* hello = delivered<Hello>(step)) {
     looks = true;
     const std::uint32_t rank = audit.config.monitor_rank(step.from);
@@ -428,16 +449,22 @@ Truth MonitorAudit::lives(const Audit& audit, NodeId node) const {
   return audit.audit_state().clock.passed(patience, heard, looked_) == Truth::yes ? Truth::no : Truth::perhaps;
 }
 
+bool MonitorAudit::may_resume(const Audit& audit, const Watch& watch) const {
+  const NodeBeat& beat = signs_[watch.view.config.primary.value].beat;
+  return audit.options.resume_on_restart && !beat.leading && beat.epoch == watch.view.config.epoch;
+}
+
 /// A shard is vacant if its primary is silent, or alive but not serving. A primary that is still taking over gets one
 /// more failover timeout.
 Truth MonitorAudit::is_vacant(const Audit& audit, const Watch& watch) const {
   const Options& options = audit.options;
   const Sign& primary = signs_[watch.view.config.primary.value];
-  if (options.resume_on_restart && !primary.beat.leading && primary.beat.epoch == watch.view.config.epoch)
-    return Truth::yes;
+  if (may_resume(audit, watch)) return Truth::yes;
   const bool at_it = primary.beat.leading && primary.beat.epoch == watch.view.config.epoch;
   const Duration patience = options.dead_after + (at_it ? options.failover_timeout : Duration(0));
-  return std::max(passed(audit, patience, watch.served), audit.passed(options.dead_after, primary.heard));
+  const Truth failed = std::max(passed(audit, patience, watch.served), audit.passed(options.dead_after, primary.heard));
+  const bool may_be_tilted = tilted_ && audit.passed(sentinel::tilt_period, *tilted_) != Truth::yes;
+  return may_be_tilted ? std::min(failed, Truth::perhaps) : failed;
 }
 
 }  // namespace orrery::failover

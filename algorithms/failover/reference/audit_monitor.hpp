@@ -60,7 +60,7 @@ class MonitorAudit {
     bool vacant = false;                 ///< as reported to the other monitors
     Truth agreed = Truth::no;            ///< a quorum considers the shard vacant
     std::vector<Report> reports;         ///< by monitor index
-    std::optional<Duration> voted;       ///< when it voted for another, or booted
+    std::optional<Duration> voted;       ///< when it booted, or cast a vote after which it must wait
     std::optional<Duration> spared;      ///< when a vote was requested that produced no new primary
     std::optional<Duration> worked;      ///< when the last phase of its own failover started
     std::optional<Duration> gave_up;     ///< the latest time at which it gave that up
@@ -88,6 +88,7 @@ class MonitorAudit {
 
   // audit_monitor.cpp
   void boot(Audit& audit);
+  void follow_tilt(const Audit& audit);
   void keep_ruling(const Config& config, const Message& record);
   static void adopt(const Audit& audit, Watch& watch, const ShardConfig& config);
   [[nodiscard]] Message hear(Audit& audit, bool& looks);
@@ -100,6 +101,7 @@ class MonitorAudit {
   void judge_look(Audit& audit, Watch& watch, const Sent& sent);
   [[nodiscard]] static Truth passed(const Audit& audit, Duration span, const Between& since);
   [[nodiscard]] Truth lives(const Audit& audit, NodeId node) const;
+  [[nodiscard]] bool may_resume(const Audit& audit, const Watch& watch) const;
   [[nodiscard]] Truth is_vacant(const Audit& audit, const Watch& watch) const;
   [[nodiscard]] bool serves(NodeId node, Epoch epoch) const {
     return signs_[node.value].beat.serving && signs_[node.value].beat.epoch == epoch;
@@ -130,6 +132,8 @@ class MonitorAudit {
   bool voteless_ = false;
   std::vector<Sign> signs_;  ///< by node id
   Duration looked_{};        ///< its last clock check
+  Wall ticked_{};
+  std::optional<Duration> tilted_;  ///< Sentinel: a time shortly after it last entered TILT mode
   std::vector<Watch> watches_;
   Chunked<Ruling> log_;
 };

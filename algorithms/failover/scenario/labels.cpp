@@ -73,6 +73,7 @@ std::string label_fence(const Message& m) { return fmt::format("fence epochs < {
 std::string label_outgoing(const Message&) { return "reply"; }
 std::string label_beat(const Message&) { return "heartbeat"; }
 std::string label_ack(const Message&) { return "ack"; }
+std::string label_killed(const Message&) { return "connection closed"; }
 std::string label_hello(const Message&) { return "gossip"; }
 std::string label_configured(const Message&) { return "config saved"; }
 std::string label_hand_over(const Message&) { return "hand over"; }
@@ -169,6 +170,8 @@ std::uint64_t capacity_of(const OptionValues& values) {
        "a node's response on its way through the fencing controller, which can block it"},
       {&type_of<NodeBeat>(), 1, false, label_beat, "a node's heartbeat to every monitor, with its log position"},
       {&type_of<BeatAck>(), 1, true, label_ack, "a monitor acknowledges a heartbeat and renews the lease"},
+      {&type_of<NodeKilled>(), 1, true, label_killed,
+       "with a preset, the kernel of a killed node closes its connection to a monitor"},
       {&type_of<Hello>(), 2, false, label_hello,
        "a monitor sends the others its view of the nodes and the configurations that it has accepted"},
       {&type_of<AskVote>(), 3, false, label_ask, "a monitor requests votes to become the coordinator of an epoch"},
@@ -231,6 +234,7 @@ std::uint64_t capacity_of(const OptionValues& values) {
        FactMeaning{.summary = "{of} is a candidate, with {last_index} log entries"}},
       {&type_of<Chosen>(), "a coordinator has chosen the next primary", silent,
        FactMeaning{.summary = "{@} chooses {of} as the primary of epoch {epoch}"}},
+      {&type_of<Promoted>(), "a replica is promoted in place of another node", silent},
       {&type_of<CatchingUp>(), "a promoted node catches up before it takes over", label_catching_up},
       {&type_of<TookOver>(), "a node takes over as primary", label_took_over,
        FactMeaning::decision("{@} becomes the primary of epoch {epoch}")},

@@ -54,14 +54,19 @@ std::shared_ptr<const raft::Config> log_of(const Config& config) {
 }
 
 /// Source: Redis' src/sentinel.c. `down-after-milliseconds` counts from the first unanswered ping, one period after the
-/// last reply. A Sentinel acts at the next tick of its timer, which runs at 10 Hz or more. It gives clients the new
-/// address once INFO confirms the promotion, and sends INFO once a second.
+/// last reply. A Sentinel acts only at the ticks of its timer, which are 50 to 100 ms apart. It notices the timeout at
+/// the next tick, and the quorum one tick later. It sees the promotion in INFO, which it sends at the first tick after
+/// each second, and tells the others one tick later. Only then do clients get the new address.
 OptionValues sentinel_defaults() {
   using namespace std::chrono_literals;
-  return {{"heartbeat", Duration(1s)},          {"suspect_after", Duration(0s)},
-          {"dead_after", Duration(30s + 1s)},   {"election_delay", DurationRange{0ms, 100ms}},
-          {"failover_timeout", Duration(180s)}, {"fencing", std::string("none")},
-          {"promotion", Spread::fixed(1s)},     {"resume_on_restart", true}};
+  return {{"heartbeat", Duration(1s)},
+          {"suspect_after", Duration(0s)},
+          {"dead_after", Duration(30s + 1s)},
+          {"election_delay", DurationRange{50ms, 200ms}},
+          {"failover_timeout", Duration(180s)},
+          {"fencing", std::string("none")},
+          {"promotion", Spread::uniform(1s + 50ms, 1s + 200ms)},
+          {"resume_on_restart", true}};
 }
 
 /// Source: Patroni's config.py and ha.py. A failover starts when the leader key expires, `ttl` after its last renewal.
@@ -83,9 +88,9 @@ OptionValues patroni_defaults() {
   std::vector<OptionValue> mostly_none(18, std::string("none"));
   mostly_none.insert(mostly_none.end(), {std::string("redis-sentinel-7"), std::string("patroni-3")});
   return option("preset", &Options::preset,
-                "use a product's defaults for options that are not set here. redis-sentinel-7: no fencing, and "
-                "`dead_after` is down-after-milliseconds plus 1s. patroni-3: `dead_after` is ttl, `heartbeat` is "
-                "loop_wait, and `lease` is loop_wait plus retry_timeout")
+                "behave as a product does, with its defaults for options that are not set here. redis-sentinel-7: no "
+                "fencing, and `dead_after` is down-after-milliseconds plus 1s. patroni-3: `dead_after` is ttl, "
+                "`heartbeat` is loop_wait, and `lease` is loop_wait plus retry_timeout")
       .cluster_wide()
       .sensible_values(std::move(mostly_none))
       .preset("redis-sentinel-7", sentinel_defaults())

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "algorithms/failover/invariants/budget.hpp"
 #include "algorithms/failover/invariants/claims.hpp"
 #include "algorithms/failover/invariants/liveness.hpp"
 #include "algorithms/failover/mutants/mutants.hpp"
@@ -53,6 +54,7 @@ Parts bind(const SystemSetup& setup) {
     std::vector<std::unique_ptr<Judge>> judges;
     judges.push_back(make_judge(config));
     judges.push_back(make_rule_judge(config));
+    judges.push_back(make_budget_checker(budget_with_clients(config)));
     return judges;
   };
   return parts;
@@ -86,13 +88,14 @@ Parts bind(const SystemSetup& setup) {
   system.messages.push_back({&type_of<TransferDone>(), 5, true, [](const Message&) { return std::string("switched"); },
                              "a monitor tells the operator that the node is primary"});
   system.facts = fact_specs();
-  system.timers = {"beat", "ship", "lease", "promotion", "service"};
+  system.timers = {"beat", "ship", "lease", "promotion", "service", "renewal"};
   system.client_timers = {"due"};
   system.records = record_types();
   system.records.push_back(&type_of<MakePrimary>());
   BundleSpec bundle{"failover", {}};
   for (const ClaimInfo& info : claim_infos()) bundle.claims.emplace_back(info.name);
   for (const ClaimInfo& info : rule_infos()) bundle.claims.emplace_back(info.name);
+  bundle.claims.emplace_back(message_budget_info.name);
   system.main_claims = {"failover.one_primary_per_epoch", "failover.primary_again"};
   system.situations = {{.property = "failover.one_primary_per_epoch",
                         .fact = &type_of<Elected>(),
@@ -145,18 +148,23 @@ Parts bind(const SystemSetup& setup) {
 [[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
   std::vector<MeasureSpec> specs{
-      titled("time to detect the failure", {.name = "failover.detection",
-                                            .about = "time from the last sign of life of a serving primary until a "
-                                                     "monitor knows that a quorum considers it dead",
-                                            .kind = Kind::value,
-                                            .fact = &type_of<Agreed>(),
-                                            .field = "silent",
-                                            .role = "primary"}),
+      titled("time to detect the failure",
+             {.name = "failover.detection",
+              .about = "time from when a primary crashes, pauses or is partitioned from the monitors, until the first "
+                       "monitor knows that a quorum considers it dead",
+              .kind = Kind::delay,
+              .fact = &type_of<Agreed>(),
+              .role = "primary",
+              .subject = "of",
+              .whose = MeasureSpec::Subject::failed,
+              .releases = {&type_of<VacancyBelieved>()}}),
       titled("time from crash to detection", {.name = "failover.detection_of_crash",
-                                              .about = "time from a node's crash until a quorum considers it dead",
+                                              .about = "time from a primary's crash until a quorum considers it dead",
                                               .kind = Kind::delay,
                                               .fact = &type_of<Agreed>(),
-                                              .subject = "of"}),
+                                              .role = "primary",
+                                              .subject = "of",
+                                              .releases = {&type_of<VacancyBelieved>()}}),
       titled("time to elect a coordinator",
              {.name = "failover.election",
               .about = "time from the start of an election until the coordinator is elected",
@@ -196,9 +204,9 @@ Parts bind(const SystemSetup& setup) {
                                           .fact = &type_of<Discarded>(),
                                           .field = "acknowledged"}),
       titled("failovers", {.name = "failover.failovers",
-                           .about = "how often a coordinator was elected",
+                           .about = "how often a replica was promoted in place of the primary, planned or not",
                            .kind = Kind::count,
-                           .fact = &type_of<Elected>()}),
+                           .fact = &type_of<Promoted>()}),
       titled("fail-backs", {.name = "failover.failbacks",
                             .about = "how often a shard's original primary got its role back",
                             .kind = Kind::count,

@@ -1,10 +1,12 @@
 // The presets, and the options that they need. tests/system/presets.py compares them with the real products.
+#include <cstdint>
 #include <span>
 #include <string>
 
 #include <doctest/doctest.h>
 
 #include "tests/algorithms/failover/stories.hpp"
+#include "tests/support/swarm.hpp"
 
 namespace failover_presets_test {
 
@@ -31,6 +33,10 @@ std::string outage_outside(const std::string& range, const std::string& options,
 }
 
 constexpr const char* crash_for_good = R"("crash": "n1", "permanent": true)";
+constexpr const char* sentinel_5s = R"("preset": "redis-sentinel-7", "dead_after": "6s")";
+
+/// A permanent crash of the primary, and another fault.
+std::string crash_and(const std::string& fault) { return fmt::format("{}}}, {{{}", crash_for_good, fault); }
 
 }  // namespace
 
@@ -57,7 +63,7 @@ TEST_CASE("a coordinator waits for what remains of a lease that outlasts the det
 }
 
 TEST_CASE("a coordinator waits for a whole lease if its voters' reports are lost") {
-  const std::string drop = std::string(crash_for_good) + R"(}, {"drop": "LeaseLeft *->*", "permanent": true)";
+  const std::string drop = crash_and(R"("drop": "LeaseLeft *->*", "permanent": true)");
   CHECK(outage_outside("51s..53s", R"("preset": "patroni-3")", drop) == "");
 }
 
@@ -68,6 +74,67 @@ TEST_CASE("a primary that restarts before it is replaced resumes") {
 
   const std::string prefers_n2 = R"("per_node": {"n2": {"priority": 1}}, "expect": {"state": {"n1.role": "primary"}})";
   CHECK(run_fault(R"("preset": "patroni-3")", restart, prefers_n2).as_expected);
+}
+
+TEST_CASE("a kill starts Sentinel's timeout at once, and spares Patroni its wait for the REST API") {
+  const std::string kill = R"("crash": "n1", "lose": "nothing", "permanent": true)";
+  CHECK(outage_outside("6.5s..7s", sentinel_5s, crash_for_good) == "");
+  CHECK(outage_outside("6s..6.5s", sentinel_5s, kill) == "");
+  CHECK(outage_outside("29s..30.5s", R"("preset": "patroni-3")", kill) == "");
+}
+
+TEST_CASE("after a split vote, a Sentinel waits for twice failover-timeout") {
+  const sim::Plan plan = swarm::load("tests/data/failover/sentinel-split-vote.json").plan;
+  for (const std::uint64_t seed : {1U, 2U, 3U}) CHECK(sim::run(plan, seed).as_expected);
+}
+
+TEST_CASE("a primary that returns after a failed election serves at once") {
+  const std::string faults = R"("crash": "n1", "for": "30s"}, {"drop": "AskVote", "until": "45s")";
+  CHECK(outage_outside("30s..30.5s", sentinel_5s, faults) == "");
+}
+
+TEST_CASE("a Sentinel asks again for a vote that was lost") {
+  CHECK(outage_outside("8s..10s", sentinel_5s, crash_and(R"("drop": "CoordinatorVote", "until": "27.5s")")) == "");
+}
+
+TEST_CASE("a Sentinel does not wait after a completed failover, or after its own restart") {
+  const std::string coordinator_too =
+      R"("when": "fact Elected", "after": "5s", "crash": "trigger", "permanent": true},)"
+      R"( {"at": "40.5s", "crash": "primary", "for": "30s")";
+  CHECK(outage_outside("6s..8s", sentinel_5s, crash_and(coordinator_too)) == "");
+  const std::string restarted = R"("at": "35s", "crash": "monitors", "for": "1s"},)"
+                                R"( {"at": "40.5s", "crash": "primary", "for": "30s")";
+  CHECK(outage_outside("6s..8s", sentinel_5s, crash_and(restarted)) == "");
+}
+
+TEST_CASE("a pause of more than 2 s, or a jump of the clock, puts a Sentinel into TILT mode for 30 s") {
+  CHECK(outage_outside("6s..8s", sentinel_5s, crash_and(R"("at": "19s", "pause": "[m2,m3]", "for": "1500ms")")) == "");
+  CHECK(outage_outside("31s..32s", sentinel_5s, crash_and(R"("at": "17s", "pause": "[m2,m3]", "for": "3500ms")")) ==
+        "");
+  CHECK(outage_outside("30s..32s", sentinel_5s, crash_and(R"("at": "20s", "clock_jump": "[m2,m3]", "by": "-5s")")) ==
+        "");
+}
+
+TEST_CASE("Patroni retries a renewal, so its primary survives a short outage of etcd and returns after a long one") {
+  const std::string options = R"("preset": "patroni-3", "heartbeat": "7s", "lease": "13s")";
+  CHECK(outage_outside("< 50ms", options, R"("crash": "monitors", "for": "3s")") == "");
+  CHECK(outage_outside("16s..17.5s", options, R"("crash": "monitors", "for": "23s")") == "");
+}
+
+TEST_CASE("the reference model and the invariants allow what the presets do") {
+  const scenario::Scenario presets = swarm::load("tests/algorithms/failover/preset-swarm.json");
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    CAPTURE(seed);
+    CHECK_FALSE(sim::run(scenario::plan_of(presets, seed), seed).violation);
+  }
+}
+
+TEST_CASE("failovers are promotions, and detection is counted from the fault") {
+  for (const std::string name : {"no-candidate", "patroni-detection"}) {
+    CAPTURE(name);
+    const sim::Plan plan = swarm::load("tests/data/failover/" + name + ".json").plan;
+    CHECK(sim::run(plan, plan.seed).as_expected);
+  }
 }
 
 TEST_CASE("without suspect_after, dead_after must be longer than a heartbeat") {

@@ -54,7 +54,8 @@ TEST_CASE("a primary that crashes is replaced, whoever decides, whatever fences 
 TEST_CASE("a log has one coordinator after the other: who leads it next ends what was begun") {
   const auto result = story(R"("decided_by": "raft", "fencing": "lease")",
                             R"("faults": [{"at": "1s", "crash": "n1"}, {"when": "fact Elected", "crash": "leading"}],)"
-                            R"("expect": {"stats": {"failover.failovers": 2, "failover.write_downtime.max": "< 2s"}})");
+                            R"("expect": {"stats": {"facts.Elected": 2, "failover.failovers": 1,)"
+                            R"("failover.write_downtime.max": "< 2s"}})");
   CHECK(result.as_expected);
   CHECK(reached(result, "failover.failover"));
 }
@@ -83,11 +84,11 @@ TEST_CASE("without a fence that works nobody is promoted") {
 }
 
 TEST_CASE("a failover that has to wait for the end of the block period is told once by each monitor") {
-  const auto result = story(R"("recovery_block": "5s")",
-                            R"("faults": [{"at": "1s", "crash": "n1"}, {"at": "4s", "crash": "n2"}],)"
-                            R"("expect": {"stats": {"facts.RecoveryBlocked": 3, "failover.failovers": 2}})");
+  const auto result =
+      story(R"("recovery_block": "5s")", R"("faults": [{"at": "1s", "crash": "n1"}, {"at": "4s", "crash": "n2"}],)"
+                                         R"("expect": {"stats": {"facts.RecoveryBlocked": 3, "facts.Elected": 2}})");
   CHECK(actual(result, "stat facts.RecoveryBlocked") == "3");
-  CHECK(actual(result, "stat failover.failovers") == "2");
+  CHECK(actual(result, "stat facts.Elected") == "2");
 }
 
 TEST_CASE(
