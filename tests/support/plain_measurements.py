@@ -111,3 +111,26 @@ class Trace:
     def delays(self, records):
         """From each fault to the first of these records after it."""
         return [min(r["t"] for r in records if r["t"] > start) - start for start in self.fault_starts()]
+
+    def promotions(self):
+        """How often a node was told to lead a shard that another had led."""
+        leaders = [r["n"] for r in self.facts("CatchingUp")]
+        return sum(old != new for old, new in zip(leaders, leaders[1:]))
+
+    def sends_per_period(self):
+        """For each period that a SWIM member completed, the messages that it sent. REQUIRES: none restarts."""
+        counts, sent = [], {}
+        for r in self.records:
+            if r["k"] == "send" and r["type"] == "Ping" or r["k"] == "send" and r["n"] in sent:
+                sent[r["n"]] = sent.get(r["n"], 0) + 1
+            elif r["k"] == "fact" and r["type"] == "PeriodEnded":
+                counts.append(sent[r["n"]])
+                sent[r["n"]] = 0
+        return counts
+
+    def handoffs(self, end):
+        """From each change of the ring to the next time that the newest ring has all the data."""
+        begins = [r["t"] for r in self.facts("RingChanged") if r["body"]["configurations"] > 1]
+        ends = [min((r["t"] for r in self.facts("HandOffEnded") if r["t"] >= at), default=None) for at in begins]
+        return Times([until - at for at, until in zip(begins, ends) if until],
+                     [end - at for at, until in zip(begins, ends) if not until])

@@ -149,10 +149,7 @@ class AgainstTheTrace(ScenarioTest):
             {"kind": "kv", "clients": 2, "think": "100ms"},
             {"clients": ["admin"], "ops": [{"at": "1s", "op": "leave n5"}, {"at": "4990ms", "op": "leave n4"}]}]}
         for trace in self.cut_off_at_random(scenario, {"at": "5s", "crash": "servers"}, ("store.handoff_time",)):
-            begun = {r["body"]["epoch"]: r["t"] for r in trace.facts("RingChanged") if r["body"]["configurations"] > 1}
-            ended = [r["t"] - begun.pop(r["body"]["epoch"]) for r in trace.facts("HandOffEnded")]
-            self.check_times_and_their_limits("store.handoff_time",
-                                              Times(ended, [self.end - at for at in begun.values()]))
+            self.check_times_and_their_limits("store.handoff_time", trace.handoffs(self.end))
 
     @components
     def test_other_services_that_are_cut_off_at_random(self):
@@ -218,11 +215,8 @@ class AgainstTheTrace(ScenarioTest):
             "workload": [{"kind": "kv", "clients": 2, "think": "100ms", "timeout": "1s"}], "expect": "any",
             "faults": [{"at": "5s", "partition": [["primary", "c1"], ["rest"]], "for": "15s"}]})
         self.check_service(trace, SECOND)
-        heard = trace.where("deliver", **{"from": 0})
-        self.check("failover.detection", [
-            agreed["t"] - max(r["t"] for r in heard if r["n"] == agreed["n"] and r["t"] < agreed["t"])
-            for agreed in trace.facts("Agreed")])
-        self.check("failover.failovers", [len(trace.facts("Elected"))])
+        self.check("failover.detection", trace.delays(trace.facts("Agreed")))
+        self.check("failover.failovers", [trace.promotions()])
         self.assertEqual(self.unchecked, {})
         took_over = [r for r in trace.facts("TookOver") if r["t"] > 5 * SECOND]
         self.assertEqual([self.result["stats"]["failover.downtime.max_ns"]], trace.delays(took_over))
