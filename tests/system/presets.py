@@ -40,18 +40,49 @@ class Setting:
     model: Patch
     both: Patch = dataclasses.field(default_factory=dict)
     restart_after: str = ""  # a downtime that is too short for a failover
+    own_faults: tuple["Setting", ...] = ()  # faults that only this product is tested with, as further patches
+
+
+def rolling_restart(nodes: str, downtime: int, pause: int) -> Patch:
+    """Kills one node after another. Times are in milliseconds."""
+    return {"crash": nodes, "lose": "nothing", "for": f"{downtime}ms", "stagger": f"{downtime + pause}ms"}
 
 
 def etcd(election_timeout: int, heartbeat_interval: int) -> Setting:
     flags = f"--election-timeout {election_timeout} --heartbeat-interval {heartbeat_interval}"
     ticks = election_timeout // heartbeat_interval
     downtime = 3 * election_timeout
+    one_round = 3 * (downtime + 2000)
     shortest, longest = (ticks - 1) * heartbeat_interval, (2 * ticks - 1) * heartbeat_interval
     return Setting(flags, {"system.environment": {"SETTINGS": flags}},
                    {"system.election_timeout": f"{shortest}ms..{longest}ms",
                     "system.heartbeat": f"{heartbeat_interval}ms"},
                    {"faults.fault.for": f"{downtime}ms", "duration": f"{13 * (downtime + 4500)}ms",
-                    "faults.fault.every": f"{downtime + 4000}ms..{downtime + 4500}ms"})
+                    "faults.fault.every": f"{downtime + 4000}ms..{downtime + 4500}ms"},
+                   own_faults=(Setting("rolling-restart", {}, {}, {
+                       "faults": [{**rolling_restart("[n1,n2,n3]", downtime, 2000), "at": f"{6000 + i * one_round}ms"}
+                                  for i in range(3)], "duration": f"{6000 + 3 * one_round}ms"}),))
+
+
+def sentinel_faults(down_after: int) -> tuple[Setting, ...]:
+    def fault(name: str, duration: int, *faults: Patch) -> Setting:
+        return Setting(name, {}, {}, {"faults": faults, "duration": f"{duration}ms"})
+
+    def with_primary(name: str, duration: int, crashed: str, of_monitors: Patch) -> Setting:
+        return fault(name, duration, {"id": "first", "at": "8s..9s", "crash": crashed, "permanent": True},
+                     {"when": "fault first started", **of_monitors})
+
+    turn = down_after + 12_000  # each host has a server and a Sentinel, and is down for long enough to fail over
+    restarts = [{"at": f"{4000 + i * turn}ms..{5000 + i * turn}ms", "crash": f"[n{i + 1},m{i + 1}]", "lose": "nothing",
+                 "for": f"{down_after + 4000}ms"} for i in range(3)]
+    split_vote = with_primary("split-vote", down_after + 35_000, "[n1,m1]",
+                              {"degrade": "m2<->m3", "latency": "900ms", "for": f"{down_after + 7000}ms"})
+    settings = [f"sentinel down-after-milliseconds store {down_after}", "sentinel failover-timeout store 8000"]
+    return (fault("rolling-restart", 3 * turn, *restarts),
+            with_primary("monitors-down", down_after + 20_000, "n1", {"crash": "[m1,m2,m3]", "for": "5s"}),
+            with_primary("monitors-paused", 48_000, "n1", {"pause": "[m2,m3]", "for": "3500ms"}),
+            dataclasses.replace(split_vote, real={"system.files": {"settings.conf": settings}},
+                                model={"system.failover_timeout": "8s"}))
 
 
 def sentinel(down_after: int) -> Setting:
@@ -59,7 +90,22 @@ def sentinel(down_after: int) -> Setting:
     return Setting(f"down-after-milliseconds {down_after}",
                    {"system.files": {"settings.conf": f"sentinel down-after-milliseconds store {down_after}"}},
                    {"system.dead_after": f"{down_after + ping_period}ms", "system.heartbeat": f"{ping_period}ms"},
-                   {"duration": f"{down_after + 10_000}ms"}, f"{down_after // 2}ms")
+                   {"duration": f"{down_after + 10_000}ms"}, f"{down_after // 2}ms", sentinel_faults(down_after))
+
+
+def patroni_faults(ttl: int, loop_wait: int, retry_timeout: int) -> tuple[Setting, ...]:
+    def etcd_fails(name: str, downtime: int, lose: str) -> Setting:
+        fault = {"at": f"15s..{15 + loop_wait}s", "for": f"{downtime}ms", "lose": lose}
+        return Setting(name, {"faults": [{**fault, "crash": "etcd"}]},
+                       {"faults": [{**fault, "crash": "monitors"}], "check": ["!unchecked.property"]},
+                       {"duration": f"{1000 * (20 + 2 * loop_wait) + downtime}ms"})
+
+    downtime = 500 * (ttl - loop_wait)
+    return (Setting("rolling-restart", {}, {}, {
+                "faults": [{**rolling_restart("[n1,n2]", downtime, 5000), "at": "15s..16s"}],
+                "duration": f"{25_000 + 2 * downtime}ms"}),
+            etcd_fails("monitors-down", 1000 * (loop_wait + retry_timeout + 10), "unsynced"),
+            etcd_fails("monitors-restart", 500 * retry_timeout, "nothing"))
 
 
 def patroni(ttl: int, loop_wait: int, retry_timeout: int) -> Setting:
@@ -68,7 +114,7 @@ def patroni(ttl: int, loop_wait: int, retry_timeout: int) -> Setting:
                    {"system.dead_after": f"{ttl}s", "system.heartbeat": f"{loop_wait}s",
                     "system.lease": f"{loop_wait + retry_timeout}s"},
                    {"faults.fault.at": f"15s..{15 + loop_wait}s", "duration": f"{20 + loop_wait + ttl}s"},
-                   f"{(ttl - loop_wait) // 2}s")
+                   f"{(ttl - loop_wait) // 2}s", patroni_faults(ttl, loop_wait, retry_timeout))
 
 
 def nginx(timeout: int, max_fails: int, fail_timeout: int, tries: int) -> Setting:
@@ -103,13 +149,14 @@ PRODUCTS = {
     "redis-sentinel": Product((sentinel(1000), sentinel(5000)), (sentinel(500), sentinel(12_000)), 7,
                               ("redis-server",), ("redis",)),
     "patroni": Product((patroni(30, 10, 10), patroni(20, 2, 3)), (patroni(45, 5, 15), patroni(25, 7, 6)), 3,
-                       ("patroni", "etcd", "initdb"), ("psycopg2",), limits=("kill",)),
+                       ("patroni", "etcd", "initdb"), ("psycopg2",), limits=("monitors-down",)),
     "nginx": Product((nginx(1000, 1, 10, 3), nginx(2000, 3, 5, 1)), (nginx(1500, 2, 3, 1), nginx(3000, 0, 10, 2)), 3,
                      ("nginx",), limits=("kill",)),
     "haproxy": Product((haproxy(1000, 2000, 3, 3), haproxy(2000, 1000, 2, 0)),
                        (haproxy(500, 3000, 2, 0), haproxy(3000, 1500, 5, 1)), 3,
                        ("haproxy", "nginx"), limits=("kill",)),
 }
+OWN_FAULTS = {fault.name: None for product in PRODUCTS.values() for fault in product.settings[0].own_faults}
 FAULTS = ("crash", "isolate", "pause", "kill", "restart")
 MODEL_RUNS_PER_REAL_RUN = 20
 
@@ -191,7 +238,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", type=pathlib.Path, metavar="ORRERY")
     parser.add_argument("names", nargs="*", default=[], metavar="PRODUCT", help=f"default: {', '.join(PRODUCTS)}")
-    parser.add_argument("--fault", action="append", choices=FAULTS, help="only this fault; repeatable")
+    parser.add_argument("--fault", action="append", choices=(*FAULTS, *OWN_FAULTS),
+                        help="only this fault; repeatable")
     parser.add_argument("--held-out", action="store_true", help="use the settings of the benchmarks page")
     arguments = parser.parse_intermixed_args()
     if unknown := [name for name in arguments.names if name not in PRODUCTS]:
@@ -201,9 +249,14 @@ def main() -> int:
         product = PRODUCTS[name]
         for setting in product.held_out if arguments.held_out else product.settings:
             for fault in arguments.fault or FAULTS:
-                if fault != "restart" or setting.restart_after:
+                if fault in FAULTS and (fault != "restart" or setting.restart_after):
                     checks[f"{name}, {setting.name}, {fault}"] = functools.partial(
                         compare, arguments.orrery.resolve(), name, setting, fault, product.runs)
+            for own in setting.own_faults:
+                if own.name in (arguments.fault or [own.name]):
+                    patched = Setting(setting.name, setting.real | own.real, setting.model | own.model, own.both)
+                    checks[f"{name}, {setting.name}, {own.name}"] = functools.partial(
+                        compare, arguments.orrery.resolve(), name, patched, own.name, product.runs)
     return run_and_summarise(suite_of(checks))
 
 

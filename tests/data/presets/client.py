@@ -95,6 +95,8 @@ def run(process: int, attempts: Iterator[Attempt]) -> None:
                 break
             except Exception:  # each client library has exceptions of its own
                 attempt = next(attempts)
+                if time.monotonic() >= began + TIMEOUT:  # an attempt may wait for several servers
+                    break
                 if RETRY < TIMEOUT:
                     sleep_until(began + (number + 1) * RETRY)
         record(process=process, type=outcome)
