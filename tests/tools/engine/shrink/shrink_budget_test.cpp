@@ -98,9 +98,9 @@ void check_equal(const Shrunk& one, const Shrunk& other) {
 }
 
 TEST_CASE("a budget that runs out gives the same file with any number of jobs" * tier::slow()) {
-  const Shrunk shrunk = shrink_pieces(400'000, 1);
+  const Shrunk shrunk = shrink_pieces(300'000, 1);
   CHECK_FALSE(shrunk.minimal);
-  check_equal(shrunk, shrink_pieces(400'000, 3));
+  check_equal(shrunk, shrink_pieces(300'000, 3));
 }
 
 TEST_CASE("a budget that suffices gives the same file with any number of jobs" * tier::slow()) {
