@@ -198,6 +198,9 @@ test('measurements', python, args: [files('tools/report/results/measurements_tes
 test('measurement titles', python, args: [files('tools/report/results/measurement_titles_test.py'), orrery],
   suite: 'unit', timeout: test_time)
 
+test('measurements of a cluster', python, args: [files('algorithms/cluster/measurements_test.py'), orrery],
+  suite: with_components, timeout: test_time)
+
 test('swarms script', python, args: [files('tools/engine/fuzz/swarms_test.py'), orrery], suite: with_components, timeout: 600)
 
 test('second Slurm campaign', python, args: [files('tools/cluster/second_campaign_test.py'), orrery], suite: ['cluster', 'components'],

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <charconv>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "algorithms/cluster/balancing/invariants/budget.hpp"
 #include "algorithms/cluster/balancing/invariants/claims.hpp"
 #include "algorithms/cluster/balancing/invariants/metrics_claims.hpp"
 #include "algorithms/cluster/balancing/invariants/outages.hpp"
@@ -96,6 +98,13 @@ Message generate_pool_command(Picker& picker, const WorkloadShape&, NodeId, std:
 std::string fetched_text(const Message& result) {
   const auto* fetched = result.as<Fetched>();
   return fetched == nullptr ? kv::result_text(result) : fmt::format("{}", fetched->backend);
+}
+
+/// In a history, a fetch reads an object that nobody writes. Its name has a space, so it is no key of the store.
+std::optional<HistoryCall> history_call(const Message& command) {
+  const auto* fetch = command.as<Fetch>();
+  if (fetch == nullptr) return kv::history().call(command);
+  return HistoryCall{Call::read, fmt::format("page {}", fetch->key), {}, {}};
 }
 
 /// The options of a node of this kind, with those of its own settings that such a node reads.
@@ -206,6 +215,7 @@ Parts bind(const SystemSetup& setup) {
     judges.push_back(monitoring::make_judge(shared->monitoring));
     judges.push_back(balancing::make_metrics_judge(shared));
     judges.push_back(balancing::make_outage_checker(shared));
+    judges.push_back(balancing::make_message_budget_checker(shared));
     if (shared->store == nullptr) return judges;
     judges.push_back(failover::make_judge(shared->store));
     judges.push_back(failover::make_rule_judge(shared->store));
@@ -225,27 +235,43 @@ NodeId found_unreachable(const Message& fact) {
   return change.state == monitoring::NodeState::unreachable ? change.node : no_node;
 }
 
-NodeId ejected_backend(const Message& fact) { return fact.as<balancing::Ejected>()->backend; }
+template <class Fact>
+NodeId backend_of(const Message& fact) {
+  return fact.as<Fact>()->backend;
+}
+
+/// A refused connection or an error reply is the backend's own word, so only a timeout can mislead.
+template <class Fact>
+NodeId suspected_backend(const Message& fact) {
+  return fact.as<Fact>()->timed_out ? backend_of<Fact>(fact) : no_node;
+}
 
 [[gnu::cold]] std::vector<MeasureSpec> measures() {
   using Kind = MeasureSpec::Kind;
-  const MeasureSpec::Report by_checks{&type_of<balancing::HealthChanged>(), marked_down};
+  using balancing::Ejected;
+  using balancing::HealthChanged;
+  using balancing::Skipped;
   const MeasureSpec::Report by_monitor{&type_of<monitoring::StateChanged>(), found_unreachable};
   std::vector<MeasureSpec> specs{
       {.name = "cluster.detection",
        .about = "time from when a backend crashes, pauses or is partitioned from most balancers, until health checks "
-                "mark it down, a balancer ejects it, or a monitor finds it unreachable",
+                "mark it down, a balancer ejects it or skips it after `max_fails`, or a monitor finds it unreachable",
        .kind = Kind::delay,
        .whose = MeasureSpec::Subject::failed,
        .title = "detection time",
-       .reports = {by_checks, by_monitor, {&type_of<balancing::Ejected>(), ejected_backend}}},
+       .reports = {{&type_of<HealthChanged>(), marked_down},
+                   {&type_of<Ejected>(), backend_of<Ejected>},
+                   {&type_of<Skipped>(), backend_of<Skipped>},
+                   by_monitor}},
       {.name = "cluster.false_suspicions",
-       .about = "how often health checks marked a backend down, or a monitor found it unreachable, although it was "
-                "running and neither slow, flaky nor partitioned from that node",
+       .about = "how often a balancer marked a backend down or skipped it after a timeout, or a monitor found it "
+                "unreachable, although it was up and neither slow, flaky nor partitioned from that node",
        .kind = Kind::count,
        .whose = MeasureSpec::Subject::reachable,
        .title = "false suspicions",
-       .reports = {by_checks, by_monitor}},
+       .reports = {{&type_of<HealthChanged>(), suspected_backend<HealthChanged>},
+                   {&type_of<Skipped>(), suspected_backend<Skipped>},
+                   by_monitor}},
       titled("attempts at backends",
              {"cluster.attempts", "attempts at backends", Kind::count, &type_of<balancing::Dispatched>()}),
       titled("active requests at a backend",
@@ -315,6 +341,7 @@ std::vector<RoleSpec> roles() {
 std::vector<BundleSpec> bundles() {
   BundleSpec cluster{"cluster", {}};
   for (const ClaimInfo& info : balancing::claim_infos()) cluster.claims.emplace_back(info.name);
+  cluster.claims.emplace_back(balancing::budget_claim.name);
   BundleSpec monitors{"monitoring", {}};
   for (const ClaimInfo& info : monitoring::claim_infos()) monitors.claims.emplace_back(info.name);
   for (const ClaimInfo& info : balancing::metrics_claim_infos()) monitors.claims.emplace_back(info.name);
@@ -371,7 +398,7 @@ std::vector<BundleSpec> bundles() {
   system.facts = balancing::fact_specs();
   for (FactSpec& spec : monitoring::fact_specs()) system.facts.push_back(spec);
   for (FactSpec& spec : failover::fact_specs()) system.facts.push_back(spec);
-  system.timers = {"timeout", "check", "check_end", "sweep", "word"};
+  system.timers = {"timeout", "check", "check_end", "sweep", "word", "reconnect"};
   system.client_timers = {"due"};
   system.records = failover::record_types();
   for (const Type* type :
@@ -417,6 +444,7 @@ std::vector<BundleSpec> bundles() {
                               .ignores = "keys skew mix"});
   system.space = configuration_space();
   system.history = kv::history();
+  system.history.call = history_call;
   system.measures = measures();
   system.result_text = fetched_text;
   system.default_nodes = 1;

@@ -20,6 +20,7 @@ class BalancingCauses : public DeclaresCauses {
         {{"cluster.active_counts", "cluster.load_bounded", "cluster.answer_passed_on", "cluster.requests_conserved"},
          {latest<Dispatched>().here().of_cited()}},
         {{"cluster.wrr_exact", "cluster.circuit_holds", "cluster.retries_in_budget"}, {latest<Dispatched>(3).here()}},
+        {{"cluster.retries_allowed"}, {latest<Concluded>(3).here()}},
         {{"cluster.slow_start"}, {latest<HealthChanged>().here().of_cited()}},
         {{"cluster.ejected_share_capped"}, {latest<Ejected>(2).here()}},
         {{"cluster.ejection_caused"},

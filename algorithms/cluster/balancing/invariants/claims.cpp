@@ -142,6 +142,13 @@ std::span<const ClaimInfo> claim_infos() {
                                        "leaves is drained within twice `balancer.timeout`.",
                                        {},
                                        "workload=pool"}),
+      titled("Only allowed retries are made",
+             {"cluster.retries_allowed",
+              step,
+              "A balancer retries only the failures that its options name, at most `retry.attempts` times for a "
+              "request, and with `retry.once_per_backend` never at a backend that has failed that request.",
+              {},
+              "retry.attempts"}),
   };
   static_assert(infos.size() == claim_count);
   return infos;
@@ -161,6 +168,7 @@ void BalancingJudge::open_books(const Step& step, Books& books) const {
   books.options = &config_->options_of(step.node);
   SeenBackend fresh;
   fresh.by_checks = books.options->trust.checks();
+  fresh.checks_failed = books.options->health.initial_failures();
   books.backends.assign(config_->backends.size(), fresh);
   for (Slot slot = 0; slot < books.backends.size(); ++slot)
     books.backends[slot].pooled = !config_->backend_options[slot].standby;
@@ -198,8 +206,14 @@ void BalancingJudge::judge_balancer(const Step& step, Books& books, Verdicts& ve
   if (step.kind == EventKind::deliver) {
     if (step.message->as<Request>() != nullptr) ++books.received;
     const Duration in_time = books.options->health.time_limit() * 49 / 50 - std::chrono::milliseconds(10);
-    if (const auto* healthy = step.message->as<Healthy>(); healthy != nullptr && healthy->round == books.round)
-      if (step.now - books.round_sent <= in_time) books.backends[slot_of(step.from)].answered_round = books.round;
+    if (const auto* healthy = step.message->as<Healthy>()) {
+      SeenBackend& backend = books.backends[slot_of(step.from)];
+      if (healthy->round == backend.round && step.now - backend.round_sent <= in_time)
+        backend.answered_round = backend.round;
+    }
+    if (served != nullptr && served->status == Status::connection_refused)
+      if (const auto attempt = books.attempts.find(served->attempt); attempt != books.attempts.end())
+        attempt->second.is_refused = true;
   }
   // A sweep changes several backends at once, although its facts come one by one.
   const bool may_stay_upset = books.lowered && all_are_candidates(books);
@@ -286,8 +300,9 @@ void BalancingJudge::book_order(const Step& step, Books& books, Lsn lsn, const P
 /// What leaves the balancer for a backend.
 void BalancingJudge::follow_message(const Step& step, Books& books, const Send& send, Verdicts& verdicts) const {
   if (const auto* round = send.message.as<Check>()) {
-    if (round->round != books.round) books.round_sent = step.now;
-    books.round = round->round;
+    SeenBackend& backend = books.backends[slot_of(send.to)];
+    if (round->round > backend.round) backend.round_sent = step.now;
+    backend.round = std::max(backend.round, round->round);
   }
   const auto* serve = send.message.as<Serve>();
   if (serve == nullptr) return;
@@ -300,17 +315,26 @@ void BalancingJudge::follow_message(const Step& step, Books& books, const Send& 
         "missing",
         send.to);
   });
-  if (!books.said.empty()) books.said.erase(books.said.begin());
-  books.attempts.insert(books.attempts.end(), {serve->attempt, {serve->attempt, send.to, step.now, serve->client}});
+  SeenAttempt attempt{serve->attempt, send.to, step.now, serve->client};
+  if (!books.said.empty()) {
+    attempt.earlier = std::move(books.said.front().earlier);
+    books.said.erase(books.said.begin());
+  }
+  books.attempts.emplace_hint(books.attempts.end(), serve->attempt, std::move(attempt));
 }
 
-/// An attempt ends by its own answer, or when its time is over.
+/// An attempt ends by its own answer, when its time is over, or when its client gives up.
 void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& fact, Verdicts& verdicts) const {
   const auto attempt = books.attempts.find(fact.attempt);
   bool right = attempt != books.attempts.end() && attempt->second.backend == fact.backend;
   if (right && fact.status == Status::timeout) {
     const Duration most = books.options->balancer.timeout;
     right = step.now - attempt->second.sent >= most - most / 50 - std::chrono::milliseconds(10);
+  } else if (right && fact.status == Status::canceled) {
+    right =
+        step.kind == EventKind::deliver && step.message->as<Cancel>() != nullptr && step.from == attempt->second.client;
+  } else if (right && fact.status == Status::connection_refused) {
+    right = attempt->second.is_refused;
   } else if (right) {
     const auto* served = step.kind == EventKind::deliver ? step.message->as<Served>() : nullptr;
     right = served != nullptr && served->attempt == fact.attempt && served->status == fact.status &&
@@ -320,7 +344,31 @@ void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& 
     return cited(step.world, "the balancer treats an attempt at {} as complete ({}), but it is still active",
                  fact.backend, name_of(fact.status));
   });
-  if (attempt != books.attempts.end()) books.attempts.erase(attempt);
+  books.last_status = fact.status;
+  books.last_ended = step.event;
+  books.tried.clear();
+  if (attempt == books.attempts.end()) return;
+  if (fact.status != Status::ok) {
+    books.tried = std::move(attempt->second.earlier);
+    books.tried.push_back(fact.backend);
+  }
+  books.attempts.erase(attempt);
+}
+
+void BalancingJudge::check_retry(const Step& step, const Books& books, NodeId backend, Verdicts& verdicts) const {
+  const RetryOptions& retry = books.options->retry;
+  const Status status = books.last_status;
+  const bool is_final = status == Status::ok || status == Status::canceled || (is_error_reply(status) && !retry.errors);
+  check(verdicts, step, Claim::retries_allowed, !is_final, [&] {
+    return fmt::format("the balancer retries a request whose result ({}) it should pass on", name_of(status));
+  });
+  check(verdicts, step, Claim::retries_allowed, books.tried.size() <= retry.attempts, [&] {
+    return fmt::format("the balancer retries a request {} times; the limit is {}", books.tried.size(), retry.attempts);
+  });
+  if (!retry.once_per_backend || !books.options->retries_elsewhere()) return;
+  check(verdicts, step, Claim::retries_allowed, !std::ranges::contains(books.tried, backend), [&] {
+    return cited(step.world, "the balancer retries a request at {}, which has already failed it", backend);
+  });
 }
 
 void BalancingJudge::judge_fact(const Step& step, Books& books, const Message& fact, Verdicts& verdicts) const {
@@ -328,6 +376,9 @@ void BalancingJudge::judge_fact(const Step& step, Books& books, const Message& f
     books.said.push_back({dispatched->attempt, dispatched->backend, step.now});
     judge_dispatch(step, books, *dispatched, verdicts);
     judge_counts(step, books, *dispatched, verdicts);
+    if (!dispatched->retry) return;
+    check_retry(step, books, dispatched->backend, verdicts);
+    books.said.back().earlier = books.tried;
   } else if (const auto* concluded = fact.as<Concluded>()) {
     judge_conclusion(step, books, *concluded, verdicts);
   } else if (const auto* checked = fact.as<Checked>()) {
@@ -397,25 +448,32 @@ void BalancingJudge::judge_conclusion(const Step& step, Books& books, const Conc
   backend.active -= backend.active > 0 ? 1U : 0U;
   books.active -= books.active > 0 ? 1U : 0U;
   books.retries -= fact.retry && books.retries > 0 ? 1U : 0U;
+  if (fact.status == Status::canceled) return;
   const bool good = fact.status == Status::ok;
-  if (!good) backend.failed = step.now;
+  const bool counts_as_failure = !good && (books.options->retry.errors || !is_error_reply(fact.status));
+  if (counts_as_failure) backend.failed = step.now;
   backend.errors = good ? 0 : backend.errors + 1;
   backend.good += good ? 1U : 0U;
   ++backend.all;
-  if (!good && books.options->balancer.max_fails > 0) books.upset_cycle();
+  if (counts_as_failure && books.options->balancer.max_fails > 0) books.upset_cycle();
   if (fact.status == Status::overloaded) reach(verdicts, Claim::queue_full);
 }
 
-/// Whether every candidate has failed, and was asked or failed so short a time ago that it may be passed over.
-bool BalancingJudge::may_shun_all(const Books& books, Duration now) const {
+/// Whether every candidate has failed the request that is being retried, or has failed another and was asked or failed
+/// so short a time ago that it may be skipped.
+bool BalancingJudge::may_skip_all(const Step& step, const Books& books) const {
   const BalancerOptions& rules = books.options->balancer;
-  if (rules.policy != PolicyKind::weighted_round_robin || rules.max_fails == 0 || books.backends.size() == 1)
-    return false;
-  const Duration most = rules.fail_timeout + rules.fail_timeout / 50 + std::chrono::milliseconds(10);
+  const bool counts_failures =
+      rules.policy == PolicyKind::weighted_round_robin && rules.max_fails > 0 && books.backends.size() > 1;
+  const Duration skip = rules.fail_timeout + FailureRules{rules.max_fails, rules.fail_timeout}.clock_tick();
+  const Duration most = skip + skip / 50 + std::chrono::milliseconds(10);
+  const bool skips_tried = books.options->retry.once_per_backend && books.last_ended == step.event;
   const bool panic = panics_now(books);
-  return std::all_of(books.backends.begin(), books.backends.end(), [&](const SeenBackend& each) {
+  return std::ranges::all_of(config_->backends, [&](NodeId backend) {
+    const SeenBackend& each = books.backends[slot_of(backend)];
     const bool candidate = panic ? each.pooled : each.available();
-    return !candidate || (each.failed && now - std::max(*each.failed, each.asked) <= most);
+    return !candidate || (skips_tried && std::ranges::contains(books.tried, backend)) ||
+           (counts_failures && each.failed && step.now - std::max(*each.failed, each.asked) <= most);
   });
 }
 
@@ -430,7 +488,7 @@ void BalancingJudge::judge_refusal(const Step& step, const Books& books, const R
     reach(verdicts, Claim::circuit_open);
     return;
   }
-  if (fact.cause == RefusalCause::waited || may_shun_all(books, step.now)) return;
+  if (fact.cause == RefusalCause::waited || may_skip_all(step, books)) return;
   check(verdicts, step, Claim::panic_fails_open, books.available == 0 && !panics_now(books), [&] {
     return fmt::format("the balancer refuses a request for lack of a backend, with {} of {} available", books.available,
                        books.backends.size());

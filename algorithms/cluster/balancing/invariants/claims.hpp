@@ -37,8 +37,9 @@ enum class Claim : std::uint8_t {
   queue_full,
   leaver_drained,
   commands_end,
+  retries_allowed,
 };
-inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::commands_end) + 1;
+inline constexpr std::size_t claim_count = static_cast<std::size_t>(Claim::retries_allowed) + 1;
 
 [[nodiscard]] std::span<const ClaimInfo> claim_infos();
 

@@ -14,11 +14,11 @@ void BalancingJudge::book_check(const Step& step, Books& books, const Checked& f
   SeenBackend& backend = books.backends[slot_of(fact.backend)];
   // What it says of the check is held against the answer that came, or did not.
   const auto* healthy = step.kind == EventKind::deliver ? step.message->as<Healthy>() : nullptr;
-  const Duration took = step.now - books.round_sent;
+  const Duration took = step.now - backend.round_sent;
   const Duration slack = rules.time_limit() / 50 + std::chrono::milliseconds(10);
-  const bool answers = healthy != nullptr && step.from == fact.backend && healthy->round == books.round;
+  const bool answers = healthy != nullptr && step.from == fact.backend && healthy->round == backend.round;
   const bool right =
-      fact.answered ? answers && took <= rules.time_limit() + slack : backend.answered_round != books.round;
+      fact.answered ? answers && took <= rules.time_limit() + slack : backend.answered_round != backend.round;
   check(verdicts, step, Claim::healthy_first, right, [&] {
     return cited(step.world, "the balancer wrongly treats the last health check of {} as {}", fact.backend,
                  fact.answered ? "answered in time" : "not answered");

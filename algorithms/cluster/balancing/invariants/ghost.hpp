@@ -20,6 +20,8 @@ struct SeenBackend {
   bool told_out = false;            ///< its monitor says so
   std::uint32_t checks_failed = 0;  ///< in a row, up to now
   std::uint32_t checks_good = 0;
+  std::uint64_t round = 0;  ///< of the last check that was sent to it
+  Duration round_sent{};
   std::uint64_t answered_round = 0;  ///< of checks, the last that it answered in time
   std::uint64_t checked_well = 0;    ///< the number of the event of its last good check
   bool pooled = true;                ///< as operators have it, and the balancer's journal
@@ -46,14 +48,17 @@ struct SeenAttempt {
   NodeId backend = no_node;
   Duration sent{};
   NodeId client = no_node;
+  std::vector<NodeId> earlier{};  ///< the backends of its request's earlier attempts
+  bool is_refused = false;        ///< its connection was
 };
 
 struct Books {
   const Options* options = nullptr;  ///< of this balancer
   std::multimap<AttemptId, SeenAttempt> attempts;
   std::vector<SeenAttempt> said;  ///< what the balancer says that it sends, until it is seen to
-  std::uint64_t round = 0;        ///< of checks, the last that was sent
-  Duration round_sent{};
+  Status last_status{};           ///< of the attempt that has ended last, which a retry follows at once
+  std::uint64_t last_ended = 0;   ///< the number of the event in which it did
+  std::vector<NodeId> tried;      ///< if that one has failed: the backends of its request, its own included
   std::vector<SeenBackend> backends;  ///< by slot
   std::uint64_t received = 0;         ///< requests
   std::uint64_t answered = 0;

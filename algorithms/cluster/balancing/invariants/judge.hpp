@@ -49,9 +49,10 @@ class BalancingJudge final : public Judge, public ServiceChecker, public Balanci
   void follow_message(const Step& step, Books& books, const Send& send, Verdicts& verdicts) const;
   void judge_end(const Step& step, Books& books, const Concluded& fact, Verdicts& verdicts) const;
   void judge_fact(const Step& step, Books& books, const Message& fact, Verdicts& verdicts) const;
+  void check_retry(const Step& step, const Books& books, NodeId backend, Verdicts& verdicts) const;
   void judge_counts(const Step& step, const Books& books, const Dispatched& fact, Verdicts& verdicts) const;
   void judge_conclusion(const Step& step, Books& books, const Concluded& fact, Verdicts& verdicts) const;
-  [[nodiscard]] bool may_shun_all(const Books& books, Duration now) const;
+  [[nodiscard]] bool may_skip_all(const Step& step, const Books& books) const;
   void judge_refusal(const Step& step, const Books& books, const Refused& fact, Verdicts& verdicts) const;
 
   // claims_picks.cpp

@@ -1,5 +1,6 @@
 # The checkers.
 balancing_sources += files(
+  'budget.cpp',
   'claims.cpp',
   'claims_health.cpp',
   'claims_picks.cpp',

@@ -16,6 +16,10 @@
 namespace orrery::balancing {
 namespace {
 
+bool is_sign_of_life(const Message& message) {
+  return message.as<Healthy>() != nullptr || message.as<monitoring::Report>() != nullptr;
+}
+
 class OutageChecker final : public Judge {
  public:
   explicit OutageChecker(std::shared_ptr<const Config> config) : config_(std::move(config)) {}
@@ -25,8 +29,7 @@ class OutageChecker final : public Judge {
 
   [[nodiscard]] bool concerns(const Step& step) const override {
     if (is_backend(step.node)) return config_->metered && step.process.as<Backend>()->state.away;
-    if (step.kind == EventKind::deliver)
-      return step.message->as<Healthy>() != nullptr || step.message->as<monitoring::Report>() != nullptr;
+    if (step.kind == EventKind::deliver) return is_sign_of_life(*step.message);
     return (step.kind == EventKind::start || step.kind == EventKind::timer) &&
            (config_->balancer_of[step.node.value] != Config::no_slot ||
             config_->monitoring->monitor_of[step.node.value] != Config::no_slot);
@@ -72,7 +75,8 @@ class OutageChecker final : public Judge {
     };
     if (std::ranges::any_of(step.effects, begins_restart)) return;
     for (const Effect& effect : step.effects)
-      if (const auto* send = std::get_if<Send>(&effect)) misleading_.emplace(step.node, send->message.hash());
+      if (const auto* send = std::get_if<Send>(&effect); send != nullptr && is_sign_of_life(send->message))
+        misleading_.emplace(step.node, send->message.hash());
   }
 
   std::shared_ptr<const Config> config_;

@@ -9,8 +9,10 @@
 namespace orrery::balancing {
 namespace {
 
-DeadlineTerms balancer_terms(const Options& own, const monitoring::Options& monitoring) {
-  DeadlineTerms terms{{own.retry.attempts + 1, "balancer.timeout", own.balancer.timeout}};
+DeadlineTerms balancer_terms(const Options& own, const Config& config) {
+  const monitoring::Options& monitoring = config.monitoring->options;
+  const auto attempts = static_cast<std::int64_t>(own.retry.most_attempts(config.backends.size()));
+  DeadlineTerms terms{{attempts, "balancer.timeout", own.balancer.timeout}};
   if (own.health.checks) {
     const std::int64_t checks = std::max(own.health.healthy, own.health.unhealthy) + 1;
     terms.push_back({own.health.wait_after_timeout ? 2 * checks : checks, "health.interval", own.health.interval});
@@ -20,8 +22,10 @@ DeadlineTerms balancer_terms(const Options& own, const monitoring::Options& moni
                      "outlier.base", own.outlier.base});
     terms.push_back({1, "outlier.interval", own.outlier.interval});
   }
-  if (own.balancer.policy == PolicyKind::weighted_round_robin && own.balancer.max_fails > 0)
-    terms.push_back({2, "balancer.fail_timeout", own.balancer.fail_timeout});
+  if (own.balancer.policy == PolicyKind::weighted_round_robin && own.balancer.max_fails > 0) {
+    const FailureRules rules{own.balancer.max_fails, own.balancer.fail_timeout};
+    terms.push_back({2, "balancer.fail_timeout", std::max(rules.fail_timeout, rules.clock_tick())});
+  }
   terms.push_back({1, "slow_start.window", own.slow_start.window});
   if (!own.trust.monitor()) return terms;
   const monitoring::MonitorOptions& monitor = monitoring.monitor;
@@ -60,8 +64,7 @@ Service service_of(const Config& config, const WorldView& world, bool has_run_ou
 DeadlineTerms recovery_terms(const Config& config, const ScenarioDelays& delays) {
   DeadlineTerms terms;
   for (const NodeId balancer : config.balancers)
-    if (DeadlineTerms own = balancer_terms(config.options_of(balancer), config.monitoring->options);
-        sum_of(own) > sum_of(terms))
+    if (DeadlineTerms own = balancer_terms(config.options_of(balancer), config); sum_of(own) > sum_of(terms))
       terms = std::move(own);
   Duration timeout = delays.request_timeout;
   for (const NodeId client : config.clients) timeout = std::max(timeout, config.options_of(client).client_timeout);

@@ -100,6 +100,18 @@ namespace orrery::balancing {
                 {"cluster.repeated_command_unanswered",
                  "a balancer does not answer a join or leave that changes nothing, such as a retry",
                  "cluster.commands_end", "invented for Orrery, not taken from a bug report"}),
+      replacing("Rules::is_failure",
+                {"cluster.error_reply_retried",
+                 "a balancer that should pass error replies on retries them, and counts them against the backend",
+                 "cluster.retries_allowed", "a bug that Orrery's own model of nginx once had"}),
+      replacing("Rules::avoided",
+                {"cluster.backend_tried_twice",
+                 "a balancer that should try each backend once skips only the one that has failed last",
+                 "cluster.retries_allowed", "a bug that Orrery's own model of nginx once had"}),
+      replacing("Rules::repeats_failed_check",
+                {"cluster.failed_check_repeated",
+                 "a health check that is refused or answered with an error is repeated at once, without end",
+                 "cluster.message_budget", "invented for Orrery; it models reconnecting without a backoff"}),
   };
 }
 

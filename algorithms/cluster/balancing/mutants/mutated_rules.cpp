@@ -35,6 +35,9 @@ enum class Mutant : std::uint8_t {
   leaver_in_panic,
   leaver_cut_off,
   repeated_command_unanswered,
+  error_reply_retried,
+  backend_tried_twice,
+  failed_check_repeated,
 };
 
 class MutatedRules final : public Rules {
@@ -62,9 +65,10 @@ class MutatedRules final : public Rules {
   [[nodiscard]] bool starts_slowly(Duration window) const override {
     return !on(Mutant::slow_start_ignored) && Rules::starts_slowly(window);
   }
-  [[nodiscard]] bool answers_check(const Healthy& reply, std::uint64_t round) const override {
-    return on(Mutant::check_of_any_round) || Rules::answers_check(reply, round);
+  [[nodiscard]] bool answers_check(std::uint64_t replied, std::uint64_t round) const override {
+    return on(Mutant::check_of_any_round) || Rules::answers_check(replied, round);
   }
+  [[nodiscard]] bool repeats_failed_check() const override { return on(Mutant::failed_check_repeated); }
   [[nodiscard]] bool is_in_time(bool is_open, Duration took, Duration timeout) const override {
     return on(Mutant::late_check_counts) || Rules::is_in_time(is_open, took, timeout);
   }
@@ -84,6 +88,13 @@ class MutatedRules final : public Rules {
   }
   [[nodiscard]] bool circuit_admits(std::uint64_t active, std::uint64_t limit) const override {
     return on(Mutant::circuit_ignored) || Rules::circuit_admits(active, limit);
+  }
+  [[nodiscard]] bool is_failure(Status status, const RetryOptions& options) const override {
+    return (on(Mutant::error_reply_retried) && is_error_reply(status)) || Rules::is_failure(status, options);
+  }
+  [[nodiscard]] std::span<const Slot> avoided(std::span<const Slot> failed,
+                                              const RetryOptions& options) const override {
+    return on(Mutant::backend_tried_twice) ? failed.last(1) : Rules::avoided(failed, options);
   }
   [[nodiscard]] bool budget_admits(std::uint64_t retries, std::uint64_t requests,
                                    const RetryOptions& options) const override {

@@ -11,6 +11,10 @@ constexpr Site site_service("cluster.service_time");
 constexpr Site site_error("cluster.error");
 constexpr std::uint32_t backend_billion = 1'000'000'000;
 
+Message failure_of(const Job& job, Status status) {
+  return job.check != 0 ? Message::of(Unhealthy{job.check, status}) : Message::of(Served{job.attempt, status, {}});
+}
+
 }  // namespace
 
 Duration while_cold(Duration takes, Duration since, const WarmUpOptions& warm_up) {
@@ -31,9 +35,26 @@ void Backend::on_start(Context& context, const Durable& durable) {
   if (config_->store) state.caller.start(context, *config_->store);
 }
 
-bool Backend::errs(Context& context) const {
+std::vector<Send> Backend::resets() const {
+  std::vector<Send> sends;
+  const auto reset = [&](const Job& job) {
+    if (job.balancer != no_node) sends.push_back({job.balancer, failure_of(job, Status::connection_reset), {}});
+  };
+  std::ranges::for_each(state.serving, reset);
+  for (std::uint64_t i = 0; i < state.queue.size(); ++i) reset(state.queue[i]);
+  return sends;
+}
+
+Message Backend::refusal(const Message& message) const {
+  if (const auto* check = message.as<Check>()) return Message::of(Unhealthy{check->round, Status::connection_refused});
+  const auto* serve = message.as<Serve>();
+  return serve != nullptr ? Message::of(Served{serve->attempt, Status::connection_refused, {}}) : Message();
+}
+
+bool Backend::errs(Context& context, ErrorTarget target) const {
   const ErrorOptions& errors = options().errors;
   if (errors.share.parts_per_billion == 0) return false;
+  if (errors.affects != target && errors.affects != ErrorTarget::both) return false;
   const Duration since = context.now().time_since_epoch();
   if (since < errors.from || since >= errors.until) return false;
   return context.pick(site_error, backend_billion) >=
@@ -41,8 +62,9 @@ bool Backend::errs(Context& context) const {
 }
 
 void Backend::on(Context& context, NodeId from, const Serve& serve) {
-  if (state.away) return;
-  if (errs(context)) return context.send_now(from, Message::of(Served{serve.attempt, Status::error, {}}));
+  if (state.away) return context.send_now(from, refusal(Message::of(serve)));
+  if (errs(context, ErrorTarget::requests))
+    return context.send_now(from, Message::of(Served{serve.attempt, Status::error, {}}));
   if (config_->metered && state.metrics.disk_full(metering().disk))
     return context.send_now(from, Message::of(Served{serve.attempt, Status::error, {}}));
   if (take(context, {from, serve.attempt, 0, serve.client, serve.operation, serve.command, 0})) return;
@@ -64,7 +86,8 @@ bool Backend::take(Context& context, Job job) {
 }
 
 void Backend::on(Context& context, NodeId from, const Check& check) {
-  if (state.away) return;
+  if (state.away) return context.send_now(from, refusal(Message::of(check)));
+  if (errs(context, ErrorTarget::checks)) return context.send_now(from, Unhealthy{check.round, Status::error});
   if (!options().health.through_queue) return report(context, from, check.round);
   (void)take(context, {from, {}, check.round, no_node, {}, {}, 0});  // one that finds the queue full is not answered
 }

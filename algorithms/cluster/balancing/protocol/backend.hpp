@@ -1,7 +1,8 @@
 // A backend: a queue in front of so many servers, whose service takes simulated time. It may be sick in ways that
 // health checks don't see: slow (the fault `slow` stretches its service), erring (it answers at once, with errors),
 // half open (its requests are lost on the way, its checks are not), cold (slow after a boot). Behind it may stand a
-// store: what a request commands it asks of that, once the service is done, and the server waits for the answer.
+// store: what a request commands it asks of that, once the service is done, and the server waits for the answer. While
+// its process is dead and its machine is not, its connections are reset and refused.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +16,7 @@
 #include "algorithms/failover/protocol/caller.hpp"
 #include "algorithms/process/process.hpp"
 #include "algorithms/process/shared.hpp"
+#include "algorithms/process/tcp_server.hpp"
 
 namespace orrery::balancing {
 
@@ -52,7 +54,7 @@ struct BackendState {
   std::uint32_t busy = 0;
   Chunked<Job> queue;
   monitoring::NodeMetrics metrics;
-  bool away = false;               ///< it starts again, and neither serves nor answers
+  bool away = false;               ///< it starts again, and refuses connections
   Monotonic started{};             ///< it boots, or is back from having started again
   failover::Caller caller;         ///< of the store, if there is one
   std::uint64_t calls = 0;         ///< that it has begun
@@ -60,7 +62,7 @@ struct BackendState {
   ORRERY_DESCRIBE(BackendState, serving, busy, queue, metrics, away, started, caller, calls, armed);
 };
 
-class Backend final : public ProcessOf<Backend, BackendWire> {
+class Backend final : public ProcessOf<Backend, BackendWire>, public TcpServer {
  public:
   static constexpr TimerId measure_timer{1000};
   static constexpr TimerId back_timer{1001};
@@ -85,7 +87,10 @@ class Backend final : public ProcessOf<Backend, BackendWire> {
 
  private:
   [[nodiscard]] const Options& options() const { return config_->backend_options[slot_]; }
-  [[nodiscard]] bool errs(Context& context) const;
+  [[nodiscard]] std::vector<Send> resets() const override;
+  [[nodiscard]] Message refusal(const Message& message) const override;
+  /// Whether it fails this one of the `target`, which is requests or checks.
+  [[nodiscard]] bool errs(Context& context, ErrorTarget target) const;
   /// False: the queue is full.
   bool take(Context& context, Job job);
   void report(Context& context, NodeId balancer, std::uint64_t round);

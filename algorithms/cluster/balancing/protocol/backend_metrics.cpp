@@ -59,6 +59,7 @@ void Backend::on(Context& context, NodeId, const monitoring::Recycle& recycle) {
 
 void Backend::restart(Context& context, bool ordered) {
   context.observe(monitoring::Restarted{ordered, held()});
+  for (const Send& reset : resets()) context.send_now(reset.to, reset.message);
   for (std::uint32_t server = 0; server < state.serving.size(); ++server)
     if (std::exchange(state.serving[server], Job{}) != Job{}) context.cancel_timer({server});
   state.busy = 0;

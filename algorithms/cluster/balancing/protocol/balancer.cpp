@@ -39,7 +39,10 @@ void Balancer::on_start(Context& context, const Durable& durable) {
   for (Slot slot = 0; slot < count; ++slot)
     state.hosts.all[slot].weight = config_->backend_options[slot].weight * whole_weight;
   state.watched.resize(count);
-  for (Slot slot = 0; slot < count; ++slot) state.watched[slot].pooled = !config_->backend_options[slot].standby;
+  for (Slot slot = 0; slot < count; ++slot) {
+    state.watched[slot].pooled = !config_->backend_options[slot].standby;
+    state.watched[slot].health.streak = options().health.initial_failures();
+  }
   for (std::uint64_t i = 0; i < cut.usable; ++i)
     if (const auto* told = durable.records[i].content.as<Pooled>())
       state.watched[config_->slot_of[told->backend.value]].pooled = told->in;
@@ -57,41 +60,67 @@ void Balancer::on_timer(Context& context, TimerId timer) {
   if (timer == check_timer) return begin_checks(context);
   if (timer == check_end_timer) return end_checks(context);
   if (timer == word_timer) return expire_words(context);
+  if (timer == reconnect_timer) return reconnect(context);
   sweep(context);
+}
+
+std::vector<Send> Balancer::resets() const {
+  std::vector<Send> sends;
+  const auto reset = [&](const Taken& request) {
+    sends.push_back({request.client, Message::of(Response{request.serial, Status::connection_reset, 0, {}}), {}});
+  };
+  for (std::uint64_t i = 0; i < state.attempts.size(); ++i)
+    if (state.attempts[i].live) reset(state.attempts[i].request);
+  for (std::uint64_t i = 0; i < state.waiting.size(); ++i) reset(state.waiting[i]);
+  return sends;
+}
+
+Message Balancer::refusal(const Message& message) const {
+  const auto* request = message.as<Request>();
+  return request != nullptr ? Message::of(Response{request->serial, Status::connection_refused, 0, {}}) : Message();
 }
 
 void Balancer::on(Context& context, NodeId from, const Request& request) {
   if (take_order(context, from, request)) return;
-  Taken taken{from, request.serial, request.operation, request.key, request.command, 0, context.now()};
+  Taken taken{from, request.serial, request.operation, request.key, request.command, {}, context.now()};
   if (rules().circuit_admits(state.hosts.active, options().circuit.requests))
     return dispatch(context, std::move(taken));
   if (state.waiting.size() < options().circuit.pending) return state.waiting.push_back(std::move(taken));
   refuse(context, taken, RefusalCause::circuit);
 }
 
-std::optional<Slot> Balancer::choose_backend(Context& context, std::uint64_t key, std::optional<Slot> failed) {
-  if (state.hosts.candidates.empty()) return std::nullopt;
-  ContextDice dice(context);
-  const Occasion occasion{key, context.now()};
-  if (!failed || !options().retries_elsewhere() || state.hosts.candidates.size() == 1)
-    return pick(state.policy, policy_, state.hosts, occasion, dice, rules());
-  Hosts others = state.hosts;
-  std::erase(others.candidates, *failed);
-  return pick(state.policy, policy_, others, occasion, dice, rules());
+/// A request that still waits at the circuit breaker is forwarded all the same.
+void Balancer::on(Context& context, NodeId from, const Cancel& cancel) {
+  for (std::uint64_t i = 0; i < state.attempts.size(); ++i)
+    if (const Attempt& each = state.attempts[i];
+        each.live && each.request.client == from && each.request.serial == cancel.serial)
+      return conclude(context, state.first + i, Status::canceled);
 }
 
-void Balancer::dispatch(Context& context, Taken request, std::optional<Slot> failed) {
+std::optional<Slot> Balancer::choose_backend(Context& context, const Taken& request) {
+  if (state.hosts.candidates.empty()) return std::nullopt;
+  ContextDice dice(context);
+  const Occasion occasion{request.key, context.now()};
+  if (!request.failed.empty() && options().retries_elsewhere()) {
+    Hosts others = state.hosts;
+    for (const Slot slot : rules().avoided(request.failed, options().retry)) std::erase(others.candidates, slot);
+    if (!others.candidates.empty()) return pick(state.policy, policy_, others, occasion, dice, rules());
+    if (options().retry.once_per_backend) return std::nullopt;
+  }
+  return pick(state.policy, policy_, state.hosts, occasion, dice, rules());
+}
+
+void Balancer::dispatch(Context& context, Taken request) {
   if (state.slow_starts > 0) let_weights_grow(context);
-  const std::optional<Slot> picked = choose_backend(context, request.key, failed);
+  const std::optional<Slot> picked = choose_backend(context, request);
   if (!picked) return refuse(context, request, RefusalCause::no_backend);
   const Slot slot = *picked;
   Host& host = state.hosts.all[slot];
   ++host.active;
   ++state.hosts.active;
   if (options().balancer.load == LoadSource::own) host.load = host.active;
-  const bool retry = request.attempts > 0;
+  const bool retry = !request.failed.empty();
   if (retry) ++state.retries;
-  ++request.attempts;
   const AttemptId attempt = state.first + state.attempts.size();
   context.observe(Dispatched{attempt, config_->backends[slot], host.active, host.weight, in_flight(), retry,
                              state.panic, state.available});
@@ -104,8 +133,28 @@ void Balancer::dispatch(Context& context, Taken request, std::optional<Slot> fai
 }
 
 void Balancer::on(Context& context, NodeId from, const Served& served) {
-  if (const std::optional<AttemptId> attempt = rules().attempt_answered(state, config_->slot_of[from.value], served))
-    conclude(context, *attempt, served.status, served.result);
+  const std::optional<AttemptId> attempt = rules().attempt_answered(state, config_->slot_of[from.value], served);
+  if (!attempt) return;
+  if (served.status != Status::connection_refused || !delays_retry(state.attempts[*attempt - state.first]))
+    return conclude(context, *attempt, served.status, served.result);
+  const Duration delay = options().retry.reconnect_delay;
+  if (state.reconnects.empty()) context.set_timer(reconnect_timer, delay);
+  state.reconnects.push_back({*attempt, context.now() + delay});
+}
+
+bool Balancer::delays_retry(const Attempt& attempt) const {
+  const RetryOptions& retry = options().retry;
+  return retry.reconnect_delay > Duration::zero() && state.hosts.candidates.size() <= 1 &&
+         attempt.request.failed.size() + 1 < retry.most_attempts(state.watched.size());
+}
+
+void Balancer::reconnect(Context& context) {
+  while (!state.reconnects.empty() && state.reconnects[0].due <= context.now()) {
+    const AttemptId id = state.reconnects[0].attempt;
+    state.reconnects.drop_front(1);
+    if (id >= state.first && state.attempts[id - state.first].live) conclude(context, id, Status::connection_refused);
+  }
+  if (!state.reconnects.empty()) context.set_timer(reconnect_timer, state.reconnects[0].due - context.now());
 }
 
 void Balancer::conclude(Context& context, AttemptId id, Status status, const Message& result) {
@@ -114,29 +163,32 @@ void Balancer::conclude(Context& context, AttemptId id, Status status, const Mes
   Taken request = std::exchange(attempt.request, {});
   const Slot slot = attempt.slot;
   const Duration took = context.now() - attempt.begun;
-  const bool good = status == Status::ok;
-  const bool retry = request.attempts > 1;
+  const bool has_failed = rules().is_failure(status, options().retry);
+  const bool retry = !request.failed.empty();
   Host& host = state.hosts.all[slot];
   rules().release(state.hosts, slot, status);
   if (retry) --state.retries;
   if (options().balancer.load == LoadSource::own) host.load = host.active;
-  ended(state.policy, state.hosts, slot, good, took, context.now());
+  const bool is_skipped = ended(state.policy, state.hosts, slot, !has_failed, took, context.now());
   context.observe(Concluded{id, config_->backends[slot], status, host.active, in_flight() + 1, retry, took});
+  if (is_skipped) context.observe(Skipped{config_->backends[slot], status == Status::timeout});
   while (!state.attempts.empty() && !state.attempts[0].live) {
     state.attempts.drop_front(1);
     ++state.first;
   }
-  if (state.outliers.note(slot, good, context.now(), options().outlier, rules()))
+  if (status != Status::canceled &&
+      state.outliers.note(slot, status == Status::ok, context.now(), options().outlier, rules()))
     tell_ejected(context, slot, EjectionCause::errors);
-  const bool will_retry = !good && may_retry(context, request);
+  if (has_failed) request.failed.push_back(slot);
+  const bool will_retry = has_failed && may_retry(context, request);
   if (rules().answers_client(will_retry)) answer(context, request, status, slot + 1, result);
-  if (will_retry) dispatch(context, std::move(request), slot);
+  if (will_retry) dispatch(context, std::move(request));
   let_in(context);  // a repeat that nobody could be asked for has left its place, too
 }
 
 bool Balancer::may_retry(Context& context, const Taken& request) const {
   const RetryOptions& retry = options().retry;
-  if (request.attempts > retry.attempts) return false;
+  if (request.failed.size() >= retry.most_attempts(state.watched.size())) return false;
   if (rules().budget_admits(state.retries, in_flight() + 1, retry) &&
       rules().circuit_admits(state.retries, options().circuit.retries))
     return true;

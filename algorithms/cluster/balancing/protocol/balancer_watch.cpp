@@ -61,46 +61,71 @@ bool Balancer::take_order(Context& context, NodeId from, const Request& request)
   return true;
 }
 
+std::ranges::iota_view<Slot, Slot> Balancer::slots_in(std::uint64_t round) const {
+  const auto count = static_cast<Slot>(state.watched.size());
+  if (!options().health.spread) return std::views::iota(Slot{0}, count);
+  const auto slot = static_cast<Slot>((round - 1) % count);
+  return std::views::iota(slot, slot + 1);
+}
+
 void Balancer::begin_checks(Context& context) {
-  if (state.checking) end_checks(context);  // both timers are due if the timeout equals the interval
+  const HealthOptions& health = options().health;
+  const std::int64_t rounds_per_interval = health.spread ? std::ssize(state.watched) : 1;
+  // Both timers are due if the timeout equals the interval.
+  if (std::cmp_equal(state.round - state.ended, rounds_per_interval)) end_checks(context);
   ++state.round;
-  state.round_began = context.now();
-  state.checking = true;
-  for (Slot slot = 0; slot < state.watched.size(); ++slot) {
-    bool& answered = state.watched[slot].answered;
-    const bool skips_round = options().health.wait_after_timeout && state.round > 1 && !answered;
-    answered = skips_round;  // nothing is awaited from it
+  for (const Slot slot : slots_in(state.round)) {
+    Watched& watched = state.watched[slot];
+    const bool skips_round = health.wait_after_timeout && watched.round > 0 && !watched.answered;
+    watched.round = state.round;
+    watched.checked = context.now();
+    watched.answered = skips_round;  // nothing is awaited from it
     if (!skips_round) context.send_now(config_->backends[slot], Message::of(Check{state.round}));
   }
-  context.set_timer(check_end_timer, options().health.time_limit());
-  context.set_timer(check_timer, options().health.interval);
+  set_check_end_timer(context);
+  context.set_timer(check_timer, std::max(health.interval / rounds_per_interval, Duration(1)));
+}
+
+void Balancer::set_check_end_timer(Context& context) const {
+  if (state.ended == state.round) return;
+  const Monotonic due = state.watched[slots_in(state.ended + 1).front()].checked + options().health.time_limit();
+  context.set_timer(check_end_timer, std::max(due - context.now(), Duration::zero()));
+}
+
+bool Balancer::accept_reply(const Context& context, Slot slot, std::uint64_t round) {
+  Watched& watched = state.watched[slot];
+  if (!rules().answers_check(round, watched.round) || watched.answered) return false;
+  watched.answered =
+      rules().is_in_time(watched.round > state.ended, context.now() - watched.checked, options().health.time_limit());
+  return watched.answered;
 }
 
 void Balancer::on(Context& context, NodeId from, const Healthy& healthy) {
-  const std::uint32_t slot = config_->slot_of[from.value];
-  if (!rules().answers_check(healthy, state.round)) return;
-  if (state.watched[slot].answered) return;
-  if (!rules().is_in_time(state.checking, context.now() - state.round_began, options().health.time_limit())) return;
-  state.watched[slot].answered = true;
+  const Slot slot = config_->slot_of[from.value];
+  if (!accept_reply(context, slot, healthy.round)) return;
   if (options().balancer.load == LoadSource::reported) state.hosts.all[slot].load = healthy.load;
-  context.observe(Checked{from, true, context.now() - state.round_began});
-  note_check(context, slot, true);
+  note_check(context, slot, Status::ok);
+}
+
+void Balancer::on(Context& context, NodeId from, const Unhealthy& unhealthy) {
+  const Slot slot = config_->slot_of[from.value];
+  if (accept_reply(context, slot, unhealthy.round)) note_check(context, slot, unhealthy.status);
+  if (rules().repeats_failed_check()) context.send_now(from, Message::of(Check{unhealthy.round}));
 }
 
 void Balancer::end_checks(Context& context) {
-  state.checking = false;
-  for (Slot slot = 0; slot < state.watched.size(); ++slot) {
-    if (state.watched[slot].answered) continue;
-    context.observe(Checked{config_->backends[slot], false, context.now() - state.round_began});
-    note_check(context, slot, false);
-  }
+  for (const Slot slot : slots_in(++state.ended))
+    if (!state.watched[slot].answered) note_check(context, slot, Status::timeout);
+  set_check_end_timer(context);
 }
 
-void Balancer::note_check(Context& context, Slot slot, bool good) {
+void Balancer::note_check(Context& context, Slot slot, Status status) {
+  const bool good = status == Status::ok;
+  context.observe(Checked{config_->backends[slot], good, context.now() - state.watched[slot].checked});
   Health& health = state.watched[slot].health;
   const bool was_available = available(slot);
   const bool changed = health.note(good, options().health, rules());
-  if (changed) context.observe(HealthChanged{config_->backends[slot], health.up});
+  if (changed) context.observe(HealthChanged{config_->backends[slot], health.up, status == Status::timeout});
   const bool readmitted = good && state.outliers.note_check(slot, options().outlier, rules());
   if (readmitted) context.observe(Readmitted{config_->backends[slot]});
   if (!changed && !readmitted) return;

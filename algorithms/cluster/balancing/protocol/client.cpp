@@ -51,8 +51,8 @@ void Client::ask(Context& context, Pending& pending) {
   if (pending.identity == Serial{}) pending.identity = pending.serial;
   pending.backing_off = false;
   pending.due = context.now() + pending.timeout;
-  const NodeId whom = pending.only != no_node ? pending.only : state.balancer;
-  context.send_now(whom, Message::of(Request{pending.serial, pending.identity, pending.key, pending.command}));
+  pending.asked = pending.only != no_node ? pending.only : state.balancer;
+  context.send_now(pending.asked, Message::of(Request{pending.serial, pending.identity, pending.key, pending.command}));
 }
 
 bool Client::ask_again(Context& context, Pending& pending) {
@@ -71,7 +71,10 @@ bool Client::ask_again(Context& context, Pending& pending) {
 }
 
 void Client::on(Context& context, NodeId from, const Response& response) {
-  if (from == state.balancer) state.trusted = state.serial;
+  const bool is_dead = response.backend == 0 &&
+                       (response.status == Status::connection_refused || response.status == Status::connection_reset);
+  if (from == state.balancer && !is_dead) state.trusted = state.serial;
+  if (from == state.balancer && is_dead) next_balancer();
   const auto found = state.pending.find(response.serial);
   if (found == state.pending.end() || found->second.backing_off) return;  // given up meanwhile
   Pending pending = take(response.serial);
@@ -95,6 +98,8 @@ void Client::on_timer(Context& context, TimerId) {
   const auto shows_silence = [&](const Pending& each) { return !each.backing_off && each.serial > state.trusted; };
   if (std::ranges::any_of(due, shows_silence)) next_balancer();
   for (Pending& pending : due) {
+    if (!pending.backing_off && config_->options_of(pending.asked).balancer.cancel)
+      context.send_now(pending.asked, Cancel{pending.serial});
     const bool goes_on = pending.backing_off || ask_again(context, pending);
     if (goes_on && pending.due <= now) ask(context, pending);
     if (goes_on)

@@ -38,8 +38,9 @@ struct Pending {
   Duration backoff{};
   std::optional<Ratio> budget;
   NodeId only = no_node;  ///< asks nobody else
+  NodeId asked = no_node;  ///< in the last attempt
   ORRERY_DESCRIBE_AS("PendingRequest", Pending, operation, serial, identity, key, command, attempts, backing_off, due,
-                     timeout, attempts_max, backoff, budget, only);
+                     timeout, attempts_max, backoff, budget, only, asked);
 };
 
 struct ClientState {

@@ -51,7 +51,7 @@ struct RetryRefused {
 /// A health check is over.
 struct Checked {
   NodeId backend{};
-  bool answered = false;
+  bool answered = false;  ///< in time, and without an error
   Duration took{};  ///< until the answer, or until it was given up
   ORRERY_DESCRIBE(Checked, backend, answered, took);
 };
@@ -59,7 +59,14 @@ struct Checked {
 struct HealthChanged {
   NodeId backend{};
   bool up = false;
-  ORRERY_DESCRIBE(HealthChanged, backend, up);
+  bool timed_out = false;  ///< the last of them did
+  ORRERY_DESCRIBE(HealthChanged, backend, up, timed_out);
+};
+/// A backend has failed `max_fails` times, and gets no requests for `fail_timeout`.
+struct Skipped {
+  NodeId backend{};
+  bool timed_out = false;  ///< the last attempt did
+  ORRERY_DESCRIBE_AS("BackendSkipped", Skipped, backend, timed_out);
 };
 /// A backend is left out, or no longer, by what its monitor says.
 struct WordChanged {

@@ -19,8 +19,12 @@ struct HealthOptions {
   std::uint32_t healthy = 2;
   bool through_queue = false;  ///< a check waits its turn at the backend, and takes as long as a request
   bool wait_after_timeout = false;
+  bool spread = false;  ///< backends are checked one after another, evenly over the interval
+  bool first_decides = false;
 
   [[nodiscard]] Duration time_limit() const { return timeout == Duration::zero() ? interval : timeout; }
+  /// The failed checks that a backend counts as having when its balancer boots.
+  [[nodiscard]] std::uint32_t initial_failures() const { return first_decides ? unhealthy - 1 : 0; }
 };
 
 struct Health {

@@ -20,11 +20,18 @@ using AttemptId = Ordinal<struct AttemptTag>;
 
 enum class Status : std::uint8_t {
   ok,
-  error,       ///< the backend failed
-  overloaded,  ///< the backend's queue is full; nothing was done
-  timeout,     ///< no answer in time; it may have been done
-  refused,     ///< by the balancer: its circuit breaker is open, or there is nobody to ask
+  error,               ///< the backend failed
+  overloaded,          ///< the backend's queue is full; nothing was done
+  timeout,             ///< no answer in time; it may have been done
+  refused,             ///< by the balancer: its circuit breaker is open, or there is nobody to ask
+  connection_refused,  ///< nothing listens on the peer's machine; nothing was done
+  connection_reset,    ///< the peer's process has died; it may have been done
+  canceled,            ///< the client has closed its connection
 };
+/// Whether the backend's process has sent the failure, as an HTTP server sends a 5xx response.
+[[nodiscard]] constexpr bool is_error_reply(Status status) {
+  return status == Status::error || status == Status::overloaded;
+}
 
 /// The command of a client's operation.
 struct Fetch {
@@ -73,6 +80,11 @@ struct Response {
   Message result;             ///< ok: of the command
   ORRERY_DESCRIBE_AS("BalancedResponse", Response, serial, status, backend, result);
 };
+/// A client has stopped waiting, and closed its connection. Sent only to a balancer that would notice.
+struct Cancel {
+  Serial serial{};
+  ORRERY_DESCRIBE_AS("BalancedCancel", Cancel, serial);
+};
 /// A balancer to a backend: do this. Attempts that repeat an operation have its identity, (client, operation).
 struct Serve {
   AttemptId attempt{};
@@ -99,8 +111,14 @@ struct Healthy {
   std::uint64_t load = 0;  ///< requests that it serves or has queued
   ORRERY_DESCRIBE(Healthy, round, load);
 };
+/// The health endpoint has answered with an error, or the connection has failed.
+struct Unhealthy {
+  std::uint64_t round = 0;
+  Status status{};
+  ORRERY_DESCRIBE(Unhealthy, round, status);
+};
 
-using BalancerWire = std::variant<Request, Served, Healthy, monitoring::Standing>;
+using BalancerWire = std::variant<Request, Served, Healthy, Unhealthy, Cancel, monitoring::Standing>;
 using BackendWire = std::variant<Serve, Check, monitoring::Recycle, failover::Answer, failover::Announce>;
 using ClientWire = std::variant<Response>;
 

@@ -2,6 +2,7 @@
 // for a simulation, and are said to be others where not.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -48,6 +49,7 @@ struct BalancerOptions {
   LoadSource load = LoadSource::own;
   Ratio panic{500'000'000};
   Duration timeout = std::chrono::seconds(1);
+  bool cancel = false;  ///< an attempt ends when its client gives up
 };
 struct CircuitOptions {
   std::uint32_t requests = 1024;
@@ -59,6 +61,14 @@ struct RetryOptions {
   Ratio budget{200'000'000};
   std::uint32_t min = 3;
   bool other_backend = false;
+  bool once_per_backend = false;
+  bool errors = true;  ///< error replies are retried, and count toward `max_fails`
+  Duration reconnect_delay{};
+
+  /// For one request, the first included.
+  [[nodiscard]] std::uint64_t most_attempts(std::uint64_t backends) const {
+    return once_per_backend ? std::min<std::uint64_t>(attempts + 1, backends) : attempts + 1;
+  }
 };
 struct SlowStartOptions {
   Duration window{};
@@ -68,8 +78,10 @@ struct WarmUpOptions {
   Duration time{};
   std::uint32_t factor = 5;
 };
+enum class ErrorTarget : std::uint8_t { requests, checks, both };
 struct ErrorOptions {
   Ratio share{};
+  ErrorTarget affects{};
   Duration from{};
   Duration until = std::chrono::hours(1);
 };
@@ -95,9 +107,9 @@ struct Options {
   // of clients
   Duration client_timeout = std::chrono::seconds(1);
 
-  /// Whether a retry skips the backend that has just failed. Only the policies that take turns can.
+  /// Whether a retry skips backends that have failed the request. Only the policies that take turns can.
   [[nodiscard]] bool retries_elsewhere() const {
-    return retry.other_backend &&
+    return (retry.other_backend || retry.once_per_backend) &&
            (balancer.policy == PolicyKind::round_robin || balancer.policy == PolicyKind::weighted_round_robin);
   }
 };

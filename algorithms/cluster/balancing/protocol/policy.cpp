@@ -38,9 +38,9 @@ std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Ho
   return hosts.candidates.front();
 }
 
-void ended(AnyPolicy& policy, const Hosts& hosts, Slot slot, bool good, Duration took, Monotonic now) {
-  if (policy.kind == PolicyKind::weighted_round_robin) policy.weighted_round_robin.ended(hosts, slot, good, now);
+bool ended(AnyPolicy& policy, const Hosts& hosts, Slot slot, bool good, Duration took, Monotonic now) {
   if (policy.kind == PolicyKind::peak_ewma) policy.peak_ewma.ended(slot, took, now);
+  return policy.kind == PolicyKind::weighted_round_robin && policy.weighted_round_robin.ended(hosts, slot, good, now);
 }
 
 }  // namespace orrery::balancing

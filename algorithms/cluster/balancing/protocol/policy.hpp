@@ -63,7 +63,7 @@ struct AnyPolicy {
 /// Nothing: nobody is to be asked now. REQUIRES: there are candidates; `config` is the one that the policy was made of.
 [[nodiscard]] std::optional<Slot> pick(AnyPolicy& policy, const PolicyConfig& config, const Hosts& hosts,
                                        const Occasion& occasion, Dice& dice, const Rules& rules = {});
-/// An attempt at a backend has ended, after `took`.
-void ended(AnyPolicy& policy, const Hosts& hosts, Slot slot, bool good, Duration took, Monotonic now);
+/// An attempt at a backend has ended, after `took`. Returns whether that makes the policy skip the backend.
+bool ended(AnyPolicy& policy, const Hosts& hosts, Slot slot, bool good, Duration took, Monotonic now);
 
 }  // namespace orrery::balancing

@@ -56,6 +56,7 @@ std::optional<Slot> SmoothWeightedRoundRobin::pick_among(const Hosts& hosts, con
                                                          Monotonic now, const Rules& protocol) {
   ENSURE(!among.empty());
   begin_anew(hosts);
+  if (!failures.empty()) now = coarse(now);
   std::int64_t total = 0;
   std::optional<Slot> best;
   for (const Slot slot : among) {
@@ -72,19 +73,22 @@ std::optional<Slot> SmoothWeightedRoundRobin::pick_among(const Hosts& hosts, con
   return best;
 }
 
-void SmoothWeightedRoundRobin::ended(const Hosts& hosts, Slot slot, bool good, Monotonic now) {
-  if (rules.max_fails == 0 || hosts.all.size() == 1) return;
+bool SmoothWeightedRoundRobin::ended(const Hosts& hosts, Slot slot, bool good, Monotonic now) {
+  if (rules.max_fails == 0 || hosts.all.size() == 1) return false;
   begin_anew(hosts);
-  if (!good) {
-    failures.resize(hosts.all.size());
-    Failures& each = failures[slot];
-    ++each.fails;
-    each.accessed = each.checked = now;
-    const std::uint32_t weight = hosts[slot].weight;
-    each.lowered = std::min(weight, each.lowered + weight / whole_weight / rules.max_fails * whole_weight);
-  } else if (!failures.empty() && failures[slot].accessed < failures[slot].checked) {
-    failures[slot].fails = 0;
+  if (good) {
+    if (!failures.empty() && failures[slot].accessed < failures[slot].checked) failures[slot].fails = 0;
+    return false;
   }
+  now = coarse(now);
+  failures.resize(hosts.all.size());
+  Failures& each = failures[slot];
+  const bool was_skipped = shunned(slot, now) && each.accessed == each.checked;  // not just for one trial request
+  ++each.fails;
+  each.accessed = each.checked = now;
+  const std::uint32_t weight = hosts[slot].weight;
+  each.lowered = std::min(weight, each.lowered + weight / whole_weight / rules.max_fails * whole_weight);
+  return !was_skipped && shunned(slot, now);
 }
 
 }  // namespace orrery::balancing

@@ -31,6 +31,13 @@ struct FailureRules {
   std::uint32_t max_fails = 0;                       ///< 0: failures change nothing
   Duration fail_timeout = std::chrono::seconds(10);  ///< and one who has failed so often is not picked for this long
   ORRERY_DESCRIBE(FailureRules, max_fails, fail_timeout);
+
+  /// nginx times failures with a clock of whole seconds, which adds up to one to `fail_timeout`. It has no shorter
+  /// unit, so a timeout with a fraction is exact.
+  [[nodiscard]] Duration clock_tick() const {
+    constexpr Duration second = std::chrono::seconds(1);
+    return fail_timeout % second == Duration(0) ? second : Duration(1);
+  }
 };
 /// What smooth weighted round robin remembers of one candidate's failures.
 struct Failures {
@@ -61,11 +68,12 @@ struct SmoothWeightedRoundRobin {
   /// One pick among `among` instead of all candidates. REQUIRES: `among` is not empty.
   [[nodiscard]] std::optional<Slot> pick_among(const Hosts& hosts, const std::vector<Slot>& among, Monotonic now,
                                                const Rules& protocol = {});
-  /// An attempt has ended.
-  void ended(const Hosts& hosts, Slot slot, bool good, Monotonic now);
+  /// An attempt has ended. Returns whether that makes it skip the backend.
+  bool ended(const Hosts& hosts, Slot slot, bool good, Monotonic now);
 
  private:
   void begin_anew(const Hosts& hosts);
+  [[nodiscard]] Monotonic coarse(Monotonic now) const { return now - now.time_since_epoch() % rules.clock_tick(); }
   [[nodiscard]] bool shunned(Slot slot, Monotonic now) const;
   [[nodiscard]] std::uint32_t effective(const Hosts& hosts, Slot slot) const;
 };

@@ -25,6 +25,14 @@ void Rules::readmit(OutlierHost& host) const {
   host.in_a_row = 0;
 }
 
+bool Rules::is_failure(Status status, const RetryOptions& options) const {
+  return is_error_reply(status) ? options.errors : status != Status::ok && status != Status::canceled;
+}
+
+std::span<const Slot> Rules::avoided(std::span<const Slot> failed, const RetryOptions& options) const {
+  return options.once_per_backend ? failed : failed.last(1);
+}
+
 bool Rules::budget_admits(std::uint64_t retries, std::uint64_t requests, const RetryOptions& options) const {
   const std::uint64_t budget = requests * static_cast<std::uint64_t>(options.budget.parts_per_billion) / 1'000'000'000;
   return retries < std::max<std::uint64_t>(budget, options.min);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "algorithms/cluster/balancing/protocol/messages.hpp"
@@ -44,13 +45,15 @@ class Rules {
   [[nodiscard]] virtual bool starts_slowly(Duration window) const { return window > Duration(0); }
 
   /// A reply to an earlier health check says nothing about the backend now.
-  [[nodiscard]] virtual bool answers_check(const Healthy& reply, std::uint64_t round) const {
-    return reply.round == round;
+  [[nodiscard]] virtual bool answers_check(std::uint64_t replied, std::uint64_t round) const {
+    return replied == round;
   }
   /// A backend that is too slow for a health check is too slow for requests.
   [[nodiscard]] virtual bool is_in_time(bool is_open, Duration took, Duration timeout) const {
     return is_open && took <= timeout;
   }
+  /// Checks follow the interval. A refusal comes at once, so repeating the check would be a busy loop.
+  [[nodiscard]] virtual bool repeats_failed_check() const { return false; }
   /// How many checks in a row change a backend's health. More than one keeps it from flapping.
   [[nodiscard]] virtual std::uint32_t checks_to_change(bool is_up, const HealthOptions& options) const;
   /// A fault that affects all backends must not eject them all.
@@ -61,6 +64,10 @@ class Rules {
 
   /// The circuit breaker bounds the work that slow backends can accumulate.
   [[nodiscard]] virtual bool circuit_admits(std::uint64_t active, std::uint64_t limit) const { return active < limit; }
+  /// Whether an attempt counts against its backend, and may be retried. An error reply can be the right answer.
+  [[nodiscard]] virtual bool is_failure(Status status, const RetryOptions& options) const;
+  /// Which of the backends that have failed a request, in their order, its retry should skip. REQUIRES: there is one.
+  [[nodiscard]] virtual std::span<const Slot> avoided(std::span<const Slot> failed, const RetryOptions& options) const;
   /// Unlimited retries multiply the load just when the backends can least bear it.
   [[nodiscard]] virtual bool budget_admits(std::uint64_t retries, std::uint64_t requests,
                                            const RetryOptions& options) const;

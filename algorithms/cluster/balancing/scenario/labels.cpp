@@ -15,6 +15,8 @@ namespace orrery::balancing {
 namespace {
 
 std::string word(Status status) {
+  if (status == Status::connection_refused) return "connection refused";
+  if (status == Status::connection_reset) return "connection reset";
   return status == Status::overloaded ? "rejected: overloaded" : std::string(name_of(status));
 }
 
@@ -39,6 +41,8 @@ std::string label_serve(const Message& m) { return request_text(*m.as<Serve>());
 std::string label_served(const Message& m) { return word(m.as<Served>()->status); }
 std::string label_check(const Message&) { return "health check"; }
 std::string label_healthy(const Message& m) { return fmt::format("healthy, load {}", m.as<Healthy>()->load); }
+std::string label_unhealthy(const Message& m) { return word(m.as<Unhealthy>()->status); }
+std::string label_cancel(const Message&) { return "cancel"; }
 
 std::string no_label(const Message&) { return {}; }
 std::string label_refused(const Message& m) {
@@ -54,6 +58,7 @@ std::string label_refused(const Message& m) {
 }
 std::string label_retry_refused(const Message&) { return "no retry: budget spent"; }
 std::string label_health(const Message& m) { return m.as<HealthChanged>()->up ? "backend up" : "backend down"; }
+std::string label_skipped(const Message&) { return "backend skipped"; }
 std::string label_word(const Message& m) { return m.as<WordChanged>()->out ? "backend excluded" : "backend included"; }
 std::string label_ejected(const Message& m) { return fmt::format("backend ejected (#{})", m.as<Ejected>()->times); }
 std::string label_readmitted(const Message&) { return "readmitted"; }
@@ -94,6 +99,9 @@ FactMeaning meaning_of_panic(const Message& m) {
       {&type_of<Served>(), 1, true, label_served, "the backend's response", is_refused<Served>},
       {&type_of<Check>(), 2, false, label_check, "a balancer's health check of a backend"},
       {&type_of<Healthy>(), 2, true, label_healthy, "the reply to a health check, with the backend's current load"},
+      {&type_of<Unhealthy>(), 2, true, label_unhealthy,
+       "a health check gets an error, or its connection is refused or reset", is_refused<Unhealthy>},
+      {&type_of<Cancel>(), 0, false, label_cancel, "a client stops waiting, and closes its connection"},
   };
 }
 
@@ -113,6 +121,8 @@ FactMeaning meaning_of_panic(const Message& m) {
        }},
       {&type_of<HealthChanged>(), "consecutive health checks mark a backend down or up", label_health,
        meaning_of_health},
+      {&type_of<Skipped>(), "a balancer skips a backend for `fail_timeout`, after `max_fails` failures", label_skipped,
+       FactMeaning::decision("{@} skips {backend} because requests to it have failed")},
       {&type_of<WordChanged>(), "a balancer stops or resumes using a backend because its monitor says so", label_word,
        meaning_of_exclusion},
       {&type_of<Ejected>(), "a backend is ejected as an outlier", label_ejected,

@@ -6,40 +6,50 @@
 namespace orrery::balancing {
 namespace {
 
+constexpr std::int64_t retries_max = 100;
+
 /// Neither product has a panic mode, outlier detection or a retry budget.
 OptionValues with_plain_retries(OptionValues own) {
   own.insert({{"balancer.policy", std::string("weighted_round_robin")},
               {"balancer.panic", per_mille(0)},
               {"outlier.interval", Duration::zero()},
-              {"retry.attempts", std::int64_t{3}},
-              {"retry.budget", per_mille(1000)},
-              {"retry.other_backend", true}});
+              {"retry.budget", per_mille(1000)}});
   return own;
 }
 
-/// Sources: nginx's ngx_http_upstream_round_robin.c and ngx_http_proxy_module.c; HAProxy's defaults.h, check.c and
-/// backend.c. HAProxy has no default timeouts, so that one is `timeout connect` of Debian's configuration file.
+/// Sources: nginx's ngx_http_upstream.c, ngx_http_upstream_round_robin.c and ngx_http_proxy_module.c; HAProxy's
+/// defaults.h, check.c, server.c, backend.c and http_ana.c. HAProxy has no default timeouts, so that one is
+/// `timeout connect` of Debian's configuration file.
 [[gnu::cold]] OptionSpec product_option() {
   using namespace std::chrono_literals;
   std::vector<OptionValue> mostly_none(18, std::string("none"));
   mostly_none.insert(mostly_none.end(), {std::string("nginx-1"), std::string("haproxy-2")});
   return option("preset", &Options::preset,
-                "use a product's defaults for options that are not set here. Both retry 3 times, on other backends. "
-                "nginx-1: no health checks, a timeout of 60s, and a backend is skipped for 10s after one failure. "
-                "haproxy-2, with `option httpchk`, `option redispatch` and `retry-on all-retryable-errors`: a timeout "
-                "of 5s, and health checks every 2s")
+                "use a product's defaults for options that are not set here. nginx-1: no health checks, and a timeout "
+                "of 60s. After a timeout or a failed connection it tries the next backend, and skips the failed one "
+                "for 10s. Error replies are passed on. haproxy-2, with `option httpchk`, `option redispatch` and "
+                "`retry-on all-retryable-errors`: health checks every 2s, a timeout of 5s, and 3 retries")
       .cluster_wide()
       .sensible_values(std::move(mostly_none))
       .preset("nginx-1", with_plain_retries({{"balancer.timeout", Duration(60s)},
                                              {"balancer.max_fails", std::int64_t{1}},
                                              {"balancer.fail_timeout", Duration(10s)},
+                                             {"balancer.cancel", true},
+                                             {"retry.attempts", retries_max},
+                                             {"retry.once_per_backend", true},
+                                             {"retry.errors", false},
                                              {"health.checks", false}}))
       .preset("haproxy-2", with_plain_retries({{"balancer.timeout", Duration(5s)},
                                                {"health.interval", Duration(2s)},
                                                {"health.timeout", Duration::zero()},
                                                {"health.unhealthy", std::int64_t{3}},
                                                {"health.healthy", std::int64_t{2}},
-                                               {"health.wait_after_timeout", true}}));
+                                               {"health.wait_after_timeout", true},
+                                               {"health.spread", true},
+                                               {"health.first_decides", true},
+                                               {"retry.attempts", std::int64_t{3}},
+                                               {"retry.other_backend", true},
+                                               {"retry.reconnect_delay", Duration(1s)}}));
 }
 
 [[gnu::cold]] std::vector<OptionSpec> make_specs() {
@@ -104,7 +114,8 @@ OptionValues with_plain_retries(OptionValues own) {
            .sensible(1, 10)
            .or_zero(),
        option("fail_timeout", &B::fail_timeout,
-              "how long a backend is skipped after `max_fails` failures; if no backend is left, requests are refused")
+              "how long a backend is skipped after `max_fails` failures; if no backend is left, requests are refused. "
+              "As in nginx, a whole number of seconds lasts until the clock's next second")
            .local_to("servers")
            .needing("policy=weighted_round_robin max_fails")
            .sensible(percent_of(10, "balancer.timeout"), multiple_of(10, "balancer.timeout")),
@@ -127,7 +138,10 @@ OptionValues with_plain_retries(OptionValues own) {
            .sensible(multiple_of(10, "round_trip"), 60s)
            .at_least(50ms)
            .sensible(multiple_of(1, "store.client_timeout"), multiple_of(4, "store.client_timeout"))
-           .at_least(percent_of(50, "store.heartbeat"))}));
+           .at_least(percent_of(50, "store.heartbeat")),
+       option("cancel", &B::cancel,
+              "when a client gives up, the balancer ends its attempt, and neither retries it nor counts a failure")
+           .local_to("servers")}));
   add(options_within(
       "health", &Options::health,
       {option("checks", &H::checks, "run active health checks; false: assume that all backends are up")
@@ -149,6 +163,13 @@ OptionValues with_plain_retries(OptionValues own) {
               "interval from the end of a check")
            .local_to("servers")
            .needing("checks"),
+       option("spread", &H::spread, "check the backends one after another, evenly spread over the interval")
+           .local_to("servers")
+           .needing("checks backends>1"),
+       option("first_decides", &H::first_decides,
+              "a backend that fails its first health check after the balancer boots is marked down at once")
+           .local_to("servers")
+           .needing("checks unhealthy>1"),
        option("unhealthy", &H::unhealthy, "number of consecutive failed checks that mark a backend down", 1, 1000)
            .local_to("servers")
            .needing("checks")
@@ -236,7 +257,7 @@ OptionValues with_plain_retries(OptionValues own) {
            .or_zero()}));
   add(options_within(
       "retry", &Options::retry,
-      {option("attempts", &RetryOptions::attempts, "how many times a balancer retries a failed attempt", 0, 100)
+      {option("attempts", &RetryOptions::attempts, "how many times a balancer retries a failed attempt", 0, retries_max)
            .local_to("servers")
            .sensible(0, 5),
        option("budget", &RetryOptions::budget, "maximum number of active retries, as a fraction of all active requests")
@@ -251,7 +272,23 @@ OptionValues with_plain_retries(OptionValues own) {
        option("other_backend", &RetryOptions::other_backend,
               "a retry skips the backend that has just failed, unless no other is available")
            .local_to("servers")
-           .needing("attempts balancer.policy=round_robin|weighted_round_robin")}));
+           .needing("attempts !once_per_backend balancer.policy=round_robin|weighted_round_robin"),
+       option("once_per_backend", &RetryOptions::once_per_backend,
+              "a request gets no more attempts than there are backends, and round robin tries each at most once")
+           .local_to("servers")
+           .needing("attempts"),
+       option("errors", &RetryOptions::errors,
+              "error replies are retried and count toward `balancer.max_fails`; false: only timeouts and failed "
+              "connections do")
+           .local_to("servers")
+           .needing("attempts/balancer.max_fails"),
+       option("reconnect_delay", &RetryOptions::reconnect_delay,
+              "after a refused connection, the retry waits this long if there is no other backend, but at most until "
+              "`balancer.timeout`")
+           .local_to("servers")
+           .needing("attempts")
+           .sensible(percent_of(10, "balancer.timeout"), multiple_of(1, "balancer.timeout"))
+           .or_zero()}));
   add(options_within(
       "slow_start", &Options::slow_start,
       {option("window", &SlowStartOptions::window, "time that a recovered backend takes to ramp up to its full weight")
@@ -275,19 +312,23 @@ OptionValues with_plain_retries(OptionValues own) {
            .local_to("backends")
            .needing("time")
            .sensible(1, 20)}));
-  add(options_within("errors", &Options::errors,
-                     {option("share", &ErrorOptions::share, "fraction of requests that a backend fails immediately")
-                          .local_to("backends")
-                          .sensible(per_mille(5), per_mille(20))
-                          .or_zero(),
-                      option("from", &ErrorOptions::from, "time after boot at which a backend starts to fail requests")
-                          .local_to("backends")
-                          .needing("share")
-                          .sensible(0s, multiple_of(10, "balancer.timeout")),
-                      option("until", &ErrorOptions::until, "time after boot at which a backend stops failing requests")
-                          .local_to("backends")
-                          .needing("share")
-                          .sensible(multiple_of(1, "from"), 1h)}));
+  add(options_within(
+      "errors", &Options::errors,
+      {option("share", &ErrorOptions::share, "fraction of requests that a backend fails immediately")
+           .local_to("backends")
+           .sensible(per_mille(5), per_mille(20))
+           .or_zero(),
+       option("affects", &ErrorOptions::affects, "what fails: the backend's requests, its health checks, or both")
+           .local_to("backends")
+           .needing("share"),
+       option("from", &ErrorOptions::from, "time after boot at which a backend starts to fail requests")
+           .local_to("backends")
+           .needing("share")
+           .sensible(0s, multiple_of(10, "balancer.timeout")),
+       option("until", &ErrorOptions::until, "time after boot at which a backend stops failing requests")
+           .local_to("backends")
+           .needing("share")
+           .sensible(multiple_of(1, "from"), 1h)}));
   add(options_within("health", &Options::trust,
                      {option("source", &TrustOptions::source,
                              "what can mark a backend down: the balancer's health checks, the monitor, or either. A "
@@ -356,6 +397,8 @@ void check_options(const Options& options) {
   }
   check_share("outlier.share", options.outlier.share);
   check_share("retry.budget", options.retry.budget);
+  if (options.retry.reconnect_delay < Duration::zero())
+    throw OptionError("retry.reconnect_delay", "expected a duration of 0s or more");
   check_share("slow_start.least", options.slow_start.least);
   check_at_most("slow_start.window", options.slow_start.window, minutes(15), "expected a duration from 0s to 15m");
   check_at_most("warm_up.time", options.warm_up.time, minutes(15), "expected a duration from 0s to 15m");

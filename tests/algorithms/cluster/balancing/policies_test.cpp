@@ -133,6 +133,19 @@ TEST_CASE("failures lower an effective weight as in nginx, and picks bring it ba
     CHECK(policy.failures[0].fails == 0);
     CHECK(picks(policy, hosts, 14, later) == "acaabaaacaabaa");
   }
+  SUBCASE("a fail_timeout of whole seconds lasts until the clock's next second, and another one is exact") {
+    const auto picks_after = [&](Duration fail_timeout, Duration wait) {
+      SmoothWeightedRoundRobin policy;
+      policy.rules = {1, fail_timeout};
+      CHECK(policy.ended(hosts, 0, false, start));
+      CHECK_FALSE(policy.ended(hosts, 0, false, start));  // it is skipped already
+      return picks(policy, hosts, 6, start + wait);
+    };
+    using std::chrono::milliseconds;
+    CHECK_FALSE(picks_after(seconds(2), milliseconds(2999)).contains('a'));
+    CHECK(picks_after(seconds(2), seconds(3)).contains('a'));
+    CHECK(picks_after(milliseconds(2100), milliseconds(2101)).contains('a'));
+  }
   SUBCASE("where all have failed nobody is picked until fail_timeout is over for one of them (nginx 1.11.5)") {
     SmoothWeightedRoundRobin policy;
     policy.rules.max_fails = 1;
