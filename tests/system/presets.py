@@ -117,13 +117,35 @@ def patroni(ttl: int, loop_wait: int, retry_timeout: int) -> Setting:
                    f"{(ttl - loop_wait) // 2}s", patroni_faults(ttl, loop_wait, retry_timeout))
 
 
+def error_replies(name: str, backends: str, *affected: str) -> Setting:
+    """For 10 s, these backends answer "requests", "checks" or both with an error."""
+    files = " ".join(f"{each}.fail" for each in affected)
+    errors = {"share": 1, "from": "3.3s", "until": "13.3s", "affects": "both" if affected[1:] else affected[0]}
+    return Setting(name, {"faults": [{"at": "3.3s", "exec": backends,
+                                      "command": f"touch {files}; sleep 10; rm {files}"}]},
+                   {"faults": [], "per_node": {node: {"errors": errors} for node in backends.strip("[]").split(",")}})
+
+
+BALANCER_FAULTS = (
+    error_replies("errors", "b1", "requests"),
+    error_replies("broken", "b1", "requests", "checks"),
+    error_replies("unhealthy", "[b1,b2,b3]", "checks"),
+    Setting("rolling-restart", {}, {}, {"faults.fault.crash": "[b1,b2,b3]", "faults.fault.lose": "nothing",
+                                        "faults.fault.for": "2500ms", "faults.fault.stagger": "3s"}),
+    Setting("only-backend", {"system.environment.OMIT": "# other"}, {"system.backends": 1},
+            {"faults.fault.lose": "nothing", "faults.fault.for": "2500ms"}),
+    Setting("impatient-clients", {"system.environment.RETRY": "0.3", "system.environment.TIMEOUT": "0.3"},
+            {"workload.load.timeout": "300ms"}))
+
+
 def nginx(timeout: int, max_fails: int, fail_timeout: int, tries: int) -> Setting:
     server = f"max_fails={max_fails} fail_timeout={fail_timeout}s"
     proxy = f"proxy_connect_timeout {timeout}ms; proxy_read_timeout {timeout}ms; proxy_next_upstream_tries {tries};"
     return Setting(f"timeouts {timeout}ms, {server}, tries {tries}",
                    {"system.environment": {"SERVER": server, "PROXY": proxy}},
                    {"system.balancer.timeout": f"{timeout}ms", "system.balancer.max_fails": max_fails,
-                    "system.balancer.fail_timeout": f"{fail_timeout}s", "system.retry.attempts": tries - 1})
+                    "system.balancer.fail_timeout": f"{fail_timeout}s", "system.retry.attempts": tries - 1},
+                   own_faults=BALANCER_FAULTS)
 
 
 def haproxy(timeout: int, inter: int, fall: int, retries: int) -> Setting:
@@ -131,7 +153,7 @@ def haproxy(timeout: int, inter: int, fall: int, retries: int) -> Setting:
                    {"system.environment": {"WAIT": f"{timeout}ms", "INTER": f"{inter}ms", "FALL": str(fall),
                                            "RETRIES": str(retries)}},
                    {"system.balancer.timeout": f"{timeout}ms", "system.health.interval": f"{inter}ms",
-                    "system.health.unhealthy": fall, "system.retry.attempts": retries})
+                    "system.health.unhealthy": fall, "system.retry.attempts": retries}, own_faults=BALANCER_FAULTS)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -150,11 +172,11 @@ PRODUCTS = {
                               ("redis-server",), ("redis",)),
     "patroni": Product((patroni(30, 10, 10), patroni(20, 2, 3)), (patroni(45, 5, 15), patroni(25, 7, 6)), 3,
                        ("patroni", "etcd", "initdb"), ("psycopg2",), limits=("monitors-down",)),
-    "nginx": Product((nginx(1000, 1, 10, 3), nginx(2000, 3, 5, 1)), (nginx(1500, 2, 3, 1), nginx(3000, 0, 10, 2)), 3,
-                     ("nginx",), limits=("kill",)),
+    "nginx": Product((nginx(1000, 1, 10, 3), nginx(2000, 3, 5, 1)), (nginx(800, 2, 4, 2), nginx(2500, 1, 2, 1)), 3,
+                     ("nginx",)),
     "haproxy": Product((haproxy(1000, 2000, 3, 3), haproxy(2000, 1000, 2, 0)),
-                       (haproxy(500, 3000, 2, 0), haproxy(3000, 1500, 5, 1)), 3,
-                       ("haproxy", "nginx"), limits=("kill",)),
+                       (haproxy(700, 1200, 4, 0), haproxy(2500, 2500, 2, 1)), 3,
+                       ("haproxy", "nginx")),
 }
 OWN_FAULTS = {fault.name: None for product in PRODUCTS.values() for fault in product.settings[0].own_faults}
 FAULTS = ("crash", "isolate", "pause", "kill", "restart")
@@ -200,7 +222,7 @@ def difference(model: float, real: float, negligible: float) -> tuple[str, bool]
     """The difference as text, and whether it is acceptable."""
     if max(model, real) < negligible:
         return "both negligible", True
-    if real < negligible:
+    if real == 0:
         return "only in the model", False
     return f"{model / real - 1:+.0%}", abs(model / real - 1) <= TOLERANCE
 
