@@ -156,7 +156,15 @@ class RangeReview {
     }
   }
 
+  [[nodiscard]] bool is_from_preset(const OptionValue& value) const {
+    for (const OptionSpec& chooser : plan_.system->options)
+      for (const auto& [product, defaults] : chooser.presets)
+        if (std::ranges::any_of(defaults, [&](const auto& each) { return &each.second == &value; })) return true;
+    return false;
+  }
+
   void add(const OptionSpec& option, const OptionValue& value, std::int64_t size, const sim::RangeLimit& limit) {
+    if (limit.end->of.empty() && is_from_preset(value)) return;  // a product's default is sensible by itself
     const bool is_low = size < limit.value;
     const Basis basis = limit.end->of.empty()           ? Basis::constant
                         : limit.end->of == "round_trip" ? Basis::round_trip

@@ -100,6 +100,9 @@ class Nginx(ClusterTest):
         self.assertAlmostEqual(one_fails_always["service.failed.mean_ppm"], 333_333, delta=1000)
         self.assertAlmostEqual(all_fail_rarely["service.failed.mean_ppm"], 20_000, delta=4000)
 
+    def test_the_failures_are_not_blamed_on_the_presets_own_settings(self) -> None:
+        self.assertNotIn("retry.attempts", json.dumps(self.results(TESTS / "data/scenarios/cluster/nginx-errors.json")))
+
     def test_the_only_backend_is_tried_once(self) -> None:
         stats, = self.stats_of("nginx-one-backend.json")
         failed = [count for name, count in stats.items() if name.endswith(".ops.fail")]
