@@ -60,9 +60,9 @@ def write_gallery(orrery: str, pages: pathlib.Path) -> None:
 
 
 def navigation() -> list[object]:
-    """Follows the manual's index: each row of its table is a section."""
+    """Follows the manual's index: each row of its tables is a section."""
     index = (ROOT / INDEX).read_text(encoding="utf-8")
-    sections = {"Tutorials": re.findall(r"(?m)^\d+\. .*\((.+)\)$", index)}
+    sections: dict[str, list[str]] = {}
     for topic, links in re.findall(r"(?m)^\| (.+?) \| (.+) \|$", index):
         sections[topic[0].upper() + topic[1:]] = re.findall(r"\]\((\w[^)#]+\.md)\)", links)
     sections["Generated reference"] = [f"reference/{name}" for name in PACKAGED_PAGES]
