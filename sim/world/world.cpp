@@ -209,9 +209,11 @@ inline void World::apply_effects(const PartContext& parts, Node& node, const Eve
     } else if (const auto* checkpoint = std::get_if<Checkpoint>(&effect)) {
       digest_.add(*checkpoint);
       if (node.disk.full) return halt_on_full_disk(node);
-      ENSURE(checkpoint->upto <= node.disk.appended());
-      node.disk.begin_checkpoint(checkpoint->state, checkpoint->upto);
-      need_sync(checkpoint->upto);
+      // A process does not notice a wipe, and so may name a record that is gone.
+      ENSURE(checkpoint->upto <= node.disk.appended() || node.disk.damaged());
+      const Lsn upto = std::clamp(checkpoint->upto, node.disk.base(), node.disk.appended());
+      node.disk.begin_checkpoint(checkpoint->state, upto);
+      need_sync(upto);
     } else {
       digest_.add(std::get<Halt>(effect));
       return halt(node.id, std::get<Halt>(effect).reason);

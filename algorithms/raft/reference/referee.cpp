@@ -365,10 +365,6 @@ inline void Referee::Review::take_due(const Send& send) {
 }
 
 inline void Referee::Review::take(const Append& append) {
-  if (append.lsn != node_.journal.appended() + 1) {
-    referee_.follows_ = false;  // the disk was wiped
-    return;
-  }
   const Message& record = append.record;
   node_.journal.append(record);
   wrote_ = true;
@@ -540,6 +536,10 @@ void Referee::judge(const Step& step, const Server* server, Verdicts& verdicts) 
     if (std::exchange(node.halted, false))
       verdicts.check(mark_of(Rule::starts_from_its_journal), step.world.parted(step.node, step.node), step.node,
                      [] { return std::string("halts at startup although its disk is not damaged"); });
+    return;
+  }
+  if (step.kind != EventKind::start && step.inputs.appended != node.journal.appended()) [[unlikely]] {
+    follows_ = false;  // the disk was wiped
     return;
   }
   Review review(*this, step, node, verdicts);

@@ -133,9 +133,7 @@ TEST_CASE("effects of clock and disk faults are not blamed on the server") {
            R"j({"at": "500ms..3s", "disk_wipe": "1 of servers"})j",
        }) {
     CAPTURE(fault);
-    // The simulator cannot write a checkpoint to a disk that was wiped under a running server.
-    const std::string snapshot_every = fault.contains("disk_wipe") ? "0" : "20";
-    const scenario::Scenario swarm = small_swarm({}, ", " + fault, {{"system.snapshot_every", snapshot_every}});
+    const scenario::Scenario swarm = small_swarm({}, ", " + fault);
     for (std::uint64_t seed = 1; seed <= (sanitized ? 1 : 8); ++seed) {
       CAPTURE(seed);
       CHECK(sim::run(scenario::plan_of(swarm, seed), seed).outcome == sim::RunOutcome::pass);
