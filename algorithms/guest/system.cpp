@@ -17,6 +17,7 @@
 #include "algorithms/kv/commands.hpp"
 #include "algorithms/kv/operations.hpp"
 #include "algorithms/raft/claims.hpp"
+#include "algorithms/raft/mutants.hpp"
 #include "algorithms/raft/options.hpp"
 #include "algorithms/raft/system.hpp"
 
@@ -54,6 +55,9 @@ Parts bind(const SystemSetup& given) {
   SystemSetup setup = given;
   setup.options["check_quorum"] = true;  // always on in the library, as is leader stickiness
   Parts parts = raft::system().bind(setup);
+  // These clients do not back off. The library logs every retry, and its bugs show while its log keeps growing.
+  setup.switch_on(std::to_underlying(raft::Mutant::retry_storm));
+  parts.client = raft::system().bind(setup).client;
 #ifdef ORRERY_CANONICAL_RAFT
   std::map<NodeId, std::shared_ptr<const raft::Config>> configs;
   for (const NodeId node : setup.servers) {
