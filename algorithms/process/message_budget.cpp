@@ -95,7 +95,7 @@ class BudgetChecker final : public Judge {
   Activity activity_;
   std::vector<NodeActivity> nodes_;
   std::vector<Spending> by_type_;  ///< in the order of first use
-  std::uint32_t open_ = 0;  ///< the sum over `nodes_`
+  std::uint32_t open_ = 0;         ///< the sum over `nodes_`
   std::uint64_t spent_ = 0;
   std::uint64_t allowed_ = 0;
 };

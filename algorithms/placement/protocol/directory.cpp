@@ -41,6 +41,7 @@ Ratio nearest_ratio(double value) { return {static_cast<std::int64_t>(std::floor
 
 std::vector<std::pair<NodeId, Ratio>> pairs(const std::vector<NodeOf>& members) {
   std::vector<std::pair<NodeId, Ratio>> all;
+  all.reserve(members.size());
   for (const NodeOf& member : members) all.emplace_back(member.node, member.weight);
   return all;
 }

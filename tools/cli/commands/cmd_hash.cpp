@@ -407,6 +407,7 @@ Sample sample_of(const AlgorithmInfo& info) {
   AnyPlacement placement = info.make(spec);
   const auto holders = [&placement] {
     std::vector<Slot> slots;
+    slots.reserve(kSampleKeys);
     for (std::uint32_t i = 0; i < kSampleKeys; ++i) slots.push_back(placement.lookup(fmt::format("key-{}", i)));
     return slots;
   };
@@ -515,6 +516,7 @@ Action add_hash(Program& program) {
                  "show which keys would move, and where, if these nodes were removed");
   command.option("--with NODES", options->with, "show which keys would move if these nodes were added");
   std::vector<std::pair<std::string, std::optional<HashKind>>> hashes;
+  hashes.reserve(hashing::hash_kind_names.size());
   for (std::size_t i = 0; i < hashing::hash_kind_names.size(); ++i)
     hashes.emplace_back(hashing::hash_kind_names[i], static_cast<HashKind>(i));
   command.choice<std::optional<HashKind>>("--hash", options->hash, std::move(hashes),

@@ -55,10 +55,10 @@ struct SeenAttempt {
 struct Books {
   const Options* options = nullptr;  ///< of this balancer
   std::multimap<AttemptId, SeenAttempt> attempts;
-  std::vector<SeenAttempt> said;  ///< what the balancer says that it sends, until it is seen to
-  Status last_status{};           ///< of the attempt that has ended last, which a retry follows at once
-  std::uint64_t last_ended = 0;   ///< the number of the event in which it did
-  std::vector<NodeId> tried;      ///< if that one has failed: the backends of its request, its own included
+  std::vector<SeenAttempt> said;      ///< what the balancer says that it sends, until it is seen to
+  Status last_status{};               ///< of the attempt that has ended last, which a retry follows at once
+  std::uint64_t last_ended = 0;       ///< the number of the event in which it did
+  std::vector<NodeId> tried;          ///< if that one has failed: the backends of its request, its own included
   std::vector<SeenBackend> backends;  ///< by slot
   std::uint64_t received = 0;         ///< requests
   std::uint64_t answered = 0;
