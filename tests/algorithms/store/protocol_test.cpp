@@ -1,5 +1,6 @@
 // The store tells its story: nodes die, join, lose their disks; routers are late; clients are told the truth.
 #include <chrono>
+#include <memory>
 #include <set>
 #include <span>
 #include <string>
@@ -8,6 +9,7 @@
 #include <doctest/doctest.h>
 
 #include "algorithms/process/ring_shown.hpp"
+#include "algorithms/store/protocol/rules.hpp"
 #include "sim/world/observer.hpp"
 #include "tests/algorithms/store/stories.hpp"
 
@@ -210,6 +212,7 @@ TEST_CASE("a heavier node gets more of the ring") {
   const auto share = [&](const sim::World& world) {
     Config config;
     config.ring.vnodes = 64;
+    config.rules = std::make_shared<const Rules>();
     for (const sim::NodeSetup& node : plan.nodes) config.names.push_back(node.name);
     config.zones.resize(plan.nodes.size());
     const Layout layout(coordinator(plan, world).state.view, config);

@@ -66,7 +66,7 @@ sim::Plan slow_disks(const std::string& mutants) {
                "max_entries_per_append": 3, "client_retry": "30ms"},
     "network": {"latency": "1ms..3ms"},
     "disk": {"sync": "tail(8ms, 300ms)"},
-    "workload": [{"id": "kv", "kind": "kv", "clients": 3, "rate": "400/s", "mix": {"append": 0.7, "get": 0.3}, "keys": 3}],
+    "workload": [{"id": "kv", "kind": "kv", "clients": 12, "rate": "400/s", "mix": {"append": 0.7, "get": 0.3}, "keys": 3}],
     "faults": [
       {"id": "off", "every": "exp(300ms)", "isolate": "leader", "for": "100ms..300ms"},
       {"id": "gc", "every": "exp(300ms)", "pause": "1 of servers", "for": "exp(150ms)"},

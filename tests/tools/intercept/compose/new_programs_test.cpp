@@ -49,7 +49,7 @@ TEST_CASE("the generated faults find that a store keeps its data in memory, and 
   const Ran made =
       orrery({"new", "mine", "-o", project, "--programs", "n1=python3 tests/data/programs/store.py --port 6379"});
   REQUIRE_MESSAGE(made.status == 0, made.err);
-  const Ran crashed = orrery({"run", project});
+  const Ran crashed = orrery({"fuzz", project + "/scenario.json", "--seeds", "1..5", "--no-shrink"});
   CHECK(crashed.status == 1);
   CHECK(has(crashed.out, "linearizable is violated"));
   std::vector<std::string> others{"run", project, "--json", "--set", "duration=43s"};

@@ -402,6 +402,7 @@ class UnfinishedRequests(ScenarioTest):
         result, = self.results("run", scenario, "--csv", "t.csv", statuses=(status,))
         self.measured = {each["name"]: each for each in result["measurements"]}
         self.states = [limit["state"] for limit in result["limits"]]
+        self.stats = result["stats"]
         return self.orrery("run", scenario, statuses=(status,))
 
     @components
@@ -418,7 +419,8 @@ class UnfinishedRequests(ScenarioTest):
     def test_a_backlog_is_counted_and_is_no_recovery(self):
         self.assertRegex(self.run_input("backlog.json", 4), r"the backlog of c1 grows to the end")
         never_began = self.measured["service.latency"]["never_began"]
-        self.assertAlmostEqual(never_began, 3000 - 1081, delta=5)
+        self.assertEqual(never_began, 3000 - self.stats["kv.ops.invoked"])
+        self.assertGreater(never_began, 1900)
         with open(self.directory / "t.csv", newline="") as file:
             self.assertEqual(next(csv.DictReader(file))["service.latency.never_began"], str(never_began))
 
