@@ -46,7 +46,7 @@ void ClientChecker::on_step(const NodeStep& step, const StepSettings& settings) 
 
 void ClientChecker::on_start(const NodeStep& step) {
   FirstIdentifiers earlier{};
-  // A clock that stands still, as in the model checker, cannot tell two boots apart.
+  // A clock that does not advance, as in the model checker, cannot tell two boots apart.
   for (std::size_t i = 0; i < earlier.size() && booted_ != step.inputs.wall; ++i)
     earlier[i] = first_[i] ? first_[i] : earlier_[i];
   *this = {};

@@ -62,7 +62,7 @@ void LeaseServerChecker::on_step(const NodeStep& step, const StepSettings& setti
 void LeaseServerChecker::on_start(const NodeStep& step, const StepSettings& settings) {
   const Durable& journal = *step.inputs.journal;
   const Lsn survived = journal.base + inspect(journal).usable;
-  // Without its disk, or with a clock that stands still, a server cannot tell two boots apart.
+  // Without its disk, or with a clock that does not advance, a server cannot tell two boots apart.
   if (std::exchange(booted_, step.inputs.wall) == step.inputs.wall || survived == Lsn{}) boot_.reset();
   earlier_boot_ = boot_;
   acknowledged_ = {};

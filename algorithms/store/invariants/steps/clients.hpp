@@ -18,7 +18,7 @@ class ClientChecker {
  public:
   void on_step(const StoreStep& step) {
     if (step.kind == EventKind::start) {
-      // A clock that stands still, as in the model checker, cannot tell two boots apart.
+      // A clock that does not advance, as in the model checker, cannot tell two boots apart.
       const bool has_time_passed = std::exchange(booted_, step.inputs.wall) != step.inputs.wall;
       if (!request_.empty() && has_time_passed) earlier_session_ = request_.as<Ask>()->session;
       request_ = {};

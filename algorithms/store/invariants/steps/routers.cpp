@@ -76,7 +76,7 @@ void RouterChecker::on_step(const StoreStep& step) {
 }
 
 void RouterChecker::on_start(const StoreStep& step) {
-  // A clock that stands still, as in the model checker, cannot tell two boots apart.
+  // A clock that does not advance, as in the model checker, cannot tell two boots apart.
   const std::uint64_t earlier = booted_ == step.inputs.wall ? 0
                                 : first_round_ != 0         ? first_round_
                                                             : earlier_first_round_;
