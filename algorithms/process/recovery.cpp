@@ -79,6 +79,17 @@ std::vector<Group> groups_of(const ServiceRecord& record) {
   return groups;
 }
 
+/// Leaves out each attempt that finds the same thing taken as its client's last one did. They are all one wait.
+Group without_retries(const Group& group) {
+  Group waits{group.filter};
+  std::map<std::uint32_t, bool> is_waiting;  // by source
+  for (const Request* const request : group.requests) {
+    const bool is_contended = request->result == RequestResult::contended;
+    if (!std::exchange(is_waiting[request->source], is_contended) || !is_contended) waits.requests.push_back(request);
+  }
+  return waits;
+}
+
 /// When a series of requests has ended, and the longest time between them in which none was in progress.
 struct Activity {
   Duration last_end{};
@@ -352,8 +363,16 @@ class Assessment {
     const auto clients = static_cast<std::size_t>(std::ranges::count_if(
         groups_, [](const Group& each) { return each.filter.node != no_node && !each.is_part(); }));
     const bool has_missed_its_turns = successes_since(drop->from) >= turns_missed_max * clients;
-    if (has_missed_its_turns && (is_one_client ? drop->is_total() && !group.is_part() : drop->is_clear()))
+    if (has_missed_its_turns && (is_one_client ? drop->is_total() && !group.is_part() : is_clear_drop(group, *drop)))
       note(State::starved, group, *drop, "were refused");
+  }
+
+  /// Retries are no independent samples: how many a wait takes depends only on how often the client polls.
+  [[nodiscard]] bool is_clear_drop(const Group& group, const Comparison::Finding& drop) const {
+    if (!drop.is_clear() || drop.is_total() || !drop.has_contention) return drop.is_clear();
+    const Group waits = without_retries(group);
+    const std::optional<Comparison::Finding> of_waits = Comparison(waits, terms_, true).drop();
+    return of_waits && of_waits->is_clear();
   }
 
   void review_samples() {

@@ -135,6 +135,22 @@ TEST_CASE("recovery: refusals are a drop only if nobody is served") {
         RecoveryState::recovered);
 }
 
+TEST_CASE("recovery: the retries of one wait for a lock count once") {
+  // After the faults, every acquisition takes ten attempts. Before them, every `period`th takes two.
+  const auto state_with = [](std::int64_t period) {
+    ServiceRecord record;
+    for (Duration time = 0s; time < 60s; time += 100ms) {
+      const int refusals = time >= 15s ? 9 : time / 100ms % period == 1 ? 1 : 0;
+      for (int attempt = 0; attempt <= refusals; ++attempt)
+        record.add({{0}, "c"}, time + attempt * 5ms, time + attempt * 5ms,
+                   attempt < refusals ? RequestResult::contended : RequestResult::served);
+    }
+    return recovery_of(record, usual_terms).state;
+  };
+  CHECK(state_with(2) == RecoveryState::recovered);
+  CHECK(state_with(100) == RecoveryState::starved);
+}
+
 TEST_CASE("recovery: a drop is a violation only if a request fails after the time limit") {
   const auto state_if_next_request_is = [](RequestResult result) {
     ServiceRecord record;
