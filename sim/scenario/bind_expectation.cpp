@@ -1,6 +1,7 @@
 // What a plan expects of its run. A list means all elements whose `if` fits the resolved file, taken together.
 #include <algorithm>
 #include <map>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -59,20 +60,34 @@ class ExpectationBinder {
       if (claim.early && !sim::contains(into_.violates, claim.name)) leave_out(claim.name);
   }
 
-  /// Likewise for the bundles that check single steps, from the strictest to the first that a mutant is listed for.
-  /// `check` can ask for them by name.
+  /// Likewise for mutants, which are there to show the properties that they are listed for. The reference model stays
+  /// if one is listed for any of its rules. If `check` turns that rule off, the group `protocol` stands in for it.
   void leave_out_rules() {
-    const System& system = binding_.system;
-    for (const std::string_view name : {"reference", "protocol"}) {
-      const auto rules = std::ranges::find(system.bundles, name, &BundleSpec::name);
-      if (rules == system.bundles.end()) continue;
-      for (const MutantSpec& mutant : system.mutants)
-        if (sim::contains(plan_.mutants, mutant.name) && sim::contains(rules->claims, mutant.breaks)) return;
-      if (sim::contains(binding_.asked_for, rules->name)) continue;
-      for (const Binding::KnownClaim& claim : binding_.claims)
-        if (sim::contains(rules->claims, claim.name) && !sim::contains(binding_.asked_for, claim.name))
-          leave_out(claim.name);
-    }
+    std::vector<std::string> listed;
+    for (const MutantSpec& mutant : binding_.system.mutants)
+      if (sim::contains(plan_.mutants, mutant.name)) listed.push_back(mutant.breaks);
+    const std::span<const std::string> rules = group_named("reference");
+    const auto is_rule = [&](const std::string& claim) { return std::ranges::contains(rules, claim); };
+    const auto is_rule_turned_off = [&](const sim::ClaimSetup& claim) {
+      return claim.ignored && is_rule(claim.name) && sim::contains(listed, claim.name);
+    };
+    if (std::ranges::none_of(plan_.claims, is_rule_turned_off)) leave_out_group("protocol", listed);
+    if (std::ranges::none_of(listed, is_rule)) leave_out_group("reference", listed);
+  }
+
+  [[nodiscard]] std::span<const std::string> group_named(std::string_view name) const {
+    const auto group = std::ranges::find(binding_.system.bundles, name, &BundleSpec::name);
+    return group == binding_.system.bundles.end() ? std::span<const std::string>() : group->claims;
+  }
+
+  /// What `check` names stays too.
+  void leave_out_group(const std::string& name, const std::vector<std::string>& kept) {
+    if (sim::contains(binding_.asked_for, name)) return;
+    const std::span<const std::string> group = group_named(name);
+    for (const Binding::KnownClaim& claim : binding_.claims)
+      if (std::ranges::contains(group, claim.name) && !sim::contains(kept, claim.name) &&
+          !sim::contains(binding_.asked_for, claim.name))
+        leave_out(claim.name);
   }
 
   void leave_out(const std::string& claim) {

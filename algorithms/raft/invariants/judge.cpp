@@ -59,22 +59,6 @@ const Snapshot& snapshot_in(const Checkpoint& checkpoint) {
   return *checkpoint.state.as<SavedSnapshot>()->snapshot.as<Snapshot>();
 }
 
-/// A mutant is there to show the property that it is listed for, so the invariants that would end its run earlier give
-/// way, unless the scenario names them. They stand in for a rule of the reference model that is left out.
-[[gnu::cold, gnu::noinline]] void give_way_to_mutants(const Config& config, Verdicts& verdicts) {
-  static const std::vector<MutantSpec> specs = mutant_specs();
-  const std::span<const ClaimInfo> infos = claims_and_rules();
-  const std::span<Verdicts::Mark> marks = verdicts.marks();
-  for (std::size_t mutant = 0; mutant < specs.size(); ++mutant) {
-    if (!config.mutants.on(static_cast<Mutant>(mutant))) continue;
-    const auto listed =
-        static_cast<std::size_t>(std::ranges::find(infos, specs[mutant].breaks, &ClaimInfo::name) - infos.begin());
-    if (listed >= claim_count && listed < marks.size() && marks[listed].ignored) continue;
-    for (std::size_t claim = first_cause_claim; claim < claim_count; ++claim)
-      marks[claim].ignored |= claim != listed && !marks[claim].is_named;
-  }
-}
-
 /// All checkers as one value, which forks of a world share until their next event.
 class Checkers {
  public:
@@ -87,10 +71,8 @@ class Checkers {
   // Runs at almost every event, so the checkers are inlined into it, except on the paths marked `noinline`.
   ORRERY_FLATTEN void on_server_step(const Step& step, Verdicts& verdicts, const Config& config, const Server& server,
                                      const Face* after) {
-    if (ghost_.nodes.empty()) [[unlikely]] {
+    if (ghost_.nodes.empty()) [[unlikely]]
       ghost_.nodes.resize(step.world.node_count());
-      give_way_to_mutants(config, verdicts);
-    }
     NodeGhost& node = ghost_.nodes[step.node.value];
     // A follower's sync usually changes nothing that the invariants read.
     if (step.kind == EventKind::durable && !step.face_changed && step.effects.empty() && after->role != Role::leader &&

@@ -179,7 +179,8 @@ Parts bind(const SystemSetup& setup) {
   system.outage_texts = {{"raft.leader_elected", "no leader was elected", voters_left},
                          {"raft.progress", "nothing was committed", voters_left}};
   system.main_measures = service_measures({"raft.leaderless", "raft.leader_changes"});
-  system.bundles = {bundle_of("raft", claims_and_rules()), reference_bundle(rule_infos())};
+  system.bundles = {bundle_of("raft", claims_and_rules()), reference_bundle(rule_infos()),
+                    bundle_of("protocol", claim_infos().subspan(first_cause_claim))};
   system.bundles.front().claims.emplace_back(message_budget_info.name);
   system.mutants = mutant_specs();
   system.rare_paths.assign(rare_path_list.begin(), rare_path_list.end());

@@ -52,18 +52,26 @@ Cluster::Cluster(const Setup& setup, std::map<std::uint32_t, std::vector<Message
   parts.options = setup.options;
   parts.per_node = setup.per_node;
   const auto& known = system().mutants;
+  std::vector<std::string> listed;
   for (const std::string& name : setup.mutants) {
     const auto at = std::find_if(known.begin(), known.end(), [&](const MutantSpec& spec) { return spec.name == name; });
     ENSURE(at != known.end());
     parts.switch_on(static_cast<std::size_t>(at - known.begin()));
+    listed.push_back(at->breaks);
   }
   parts_ = system().bind(parts);
   judge_ = std::move(parts_.judges().front());
   std::vector<Verdicts::Mark> marks(judge_->claims().size());
-  for (std::size_t i = 0; i < marks.size(); ++i)
-    marks[i].ignored =
-        (i >= claim_count && !setup.mutants.empty()) ||
-        std::find(setup.ignored.begin(), setup.ignored.end(), judge_->claims()[i].name) != setup.ignored.end();
+  // As in a scenario with "!reference", what ends a run at a bug's cause gives way to a mutant.
+  const auto is_rule = [](const std::string& name) {
+    return !std::ranges::contains(claim_infos(), name, &ClaimInfo::name);
+  };
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    const std::string_view name = judge_->claims()[i].name;
+    const bool gives_way = i >= claim_count || (i >= first_cause_claim && !std::ranges::contains(listed, name) &&
+                                                std::ranges::none_of(listed, is_rule));
+    marks[i].ignored = (gives_way && !listed.empty()) || std::ranges::contains(setup.ignored, name);
+  }
   verdicts_ = Verdicts(std::move(marks));
 
   nodes_.resize(setup.servers + setup.clients);
