@@ -33,6 +33,10 @@ namespace orrery::placement {
       {"hashing.command_numbers_reused",
        "a restarted operator reuses its command numbers, so the directory mistakes a new command for a duplicate",
        "hashing.commands_applied", "a bug that Orrery's own implementation once had"},
+      {"hashing.retry_applied_again", "the directory applies a retried command a second time",
+       "hashing.commands_applied", "invented for Orrery, not taken from a bug report"},
+      {"hashing.acknowledged_before_disk", "the directory acknowledges a command before it is on disk",
+       "hashing.commands_applied", "invented for Orrery, not taken from a bug report"},
   };
 }
 

@@ -220,6 +220,7 @@ void Directory::apply(const Change& change) {
 void Directory::on(Context& context, NodeId from, const Order& order) {
   for (const LastOrder& last : state.answered) {
     if (!is_same_session(last, from, order.number) || order.number > last.answer.number) continue;
+    if (config_->mutants.on(Mutant::retry_applied_again)) break;
     if (order.number == last.answer.number) context.send(from, Message::of(last.answer));
     return;
   }
@@ -232,6 +233,7 @@ void Directory::on(Context& context, NodeId from, const Order& order) {
   } else {
     context.observe(ChangeRefused{answer.refused});
   }
+  if (config_->mutants.on(Mutant::acknowledged_before_disk)) context.send_now(from, Message::of(answer));
   context.send(from, Message::of(std::move(answer)));
 }
 

@@ -17,6 +17,8 @@ enum class Mutant : std::uint8_t {
   points_in_a_row,
   newcomers_alike,
   command_numbers_reused,
+  retry_applied_again,
+  acknowledged_before_disk,
 };
 
 }  // namespace orrery::placement

@@ -226,6 +226,8 @@ TEST_CASE("each mutant breaks its claim, and the same story does a correct place
       {"hashing.command_numbers_reused",
        {"", R"({"at": "1s", "op": "join E"}, {"at": "3s", "op": "leave E"})",
         R"(, "faults": [{"at": "2s", "crash": "admin", "for": "20ms"}])"}},
+      {"hashing.retry_applied_again", {"", R"({"at": "1s", "op": "weight B 2"})", R"(, "disk": {"sync": "150ms"})"}},
+      {"hashing.acknowledged_before_disk", {"", come_and_go, ""}},
   };
   std::set<std::string> fallen;
   for (const MutantSpec& mutant : mutant_specs()) {
