@@ -137,6 +137,9 @@ std::string scenario_of(const TestDefinition& definition) {
       {"faults", faults_of_test(definition, groups)},
       {"budget", {{"nodes", definition.topology.names().size()}}}};
   for (const std::string& patch : definition.patches) apply_patch(scenario, patch);
+  // In this form no run is shortened, and some seeds have a single fault.
+  if (const Json length = scenario.value("duration", Json()); length.is_string())
+    scenario["duration"] = {{"max", length}, {"faults", length}};
   return tools::formatted("scenario()", trace::line_of(scenario));
 }
 
