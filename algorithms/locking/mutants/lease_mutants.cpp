@@ -127,6 +127,10 @@ const std::vector<Row>& lease_rows() {
        "StorageRules::is_stale",
        {"lock.fences_own_token", "the storage also rejects the newest token, so a holder can write only once",
         "lock.fenced_only_if_stale", "invented for Orrery, not taken from a bug report"}},
+      {Mutant::answers_one_sync,
+       "StorageRules::awaits_next_sync",
+       {"lock.answers_one_sync", "the storage forgets to acknowledge a write that arrives during a sync",
+        "lock.stored_is_answered", "invented for Orrery, not taken from a bug report"}},
   };
   return rows;
 }

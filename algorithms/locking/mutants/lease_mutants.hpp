@@ -37,6 +37,7 @@ enum class Mutant : std::uint8_t {
   rounds_start_anew,
   retries_at_once,
   fences_own_token,
+  answers_one_sync,
 };
 
 /// Of the kind `lease-lock` and of the kind `redlock`: in the order of the bits of SystemSetup::mutants.

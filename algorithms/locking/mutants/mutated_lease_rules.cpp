@@ -95,6 +95,9 @@ class MutatedLeaseRules final : public LeaseRules {
     if (on(Mutant::fences_own_token)) return written <= newest;
     return !on(Mutant::fence_not_checked) && LeaseRules::is_stale(written, newest);
   }
+  bool awaits_next_sync(bool has_pending_writes) const override {
+    return !on(Mutant::answers_one_sync) && LeaseRules::awaits_next_sync(has_pending_writes);
+  }
   Token token_to_persist(Token newest) const override {
     return on(Mutant::fence_not_durable) ? Token{} : LeaseRules::token_to_persist(newest);
   }

@@ -27,6 +27,7 @@ class MutatedServiceRules final : public ServiceRules {
     if (!on(LockMutant::never_expires)) ServiceRules::propose_expiry(session, proposals);
   }
   Duration time_left(const LockSession& session, Duration silent) const override {
+    if (on(LockMutant::notes_half_time)) return ServiceRules::time_left(session, silent) / 2;
     return on(LockMutant::notes_whole_time) ? session.ttl : ServiceRules::time_left(session, silent);
   }
   bool is_delay_over(Duration waited, Duration lock_delay) const override {
@@ -57,6 +58,9 @@ class MutatedServiceRules final : public ServiceRules {
   bool must_renew_at_once(const LockClientState& state, bool is_reply_outdated) const override {
     return (on(LockMutant::renews_without_pause) && !state.jeopardy) ||
            ServiceRules::must_renew_at_once(state, is_reply_outdated);
+  }
+  bool may_withdraw(bool holds_lock) const override {
+    return on(LockMutant::withdraws_held_lock) || ServiceRules::may_withdraw(holds_lock);
   }
   void abandon_session(LockClient& client, Context& context) const override {
     if (!on(LockMutant::timeout_keeps_session)) ServiceRules::abandon_session(client, context);
@@ -125,6 +129,12 @@ class MutatedLockTableRules final : public LockTableRules {
   bool may_skip_queue(const LockRecord& lock, Mode mode) const override {
     return on(TableMutant::waiters_overtaken) || (on(TableMutant::readers_overtake) && mode == Mode::shared) ||
            LockTableRules::may_skip_queue(lock, mode);
+  }
+  std::optional<std::vector<kv::SessionId>> deadlock_of(const LockTable& table, kv::SessionId asker) const override {
+    if (on(TableMutant::chain_as_deadlock))
+      for (const kv::SessionId holder : waits_for(table, asker))
+        if (!waits_for(table, holder).empty()) return std::vector{asker, holder};
+    return LockTableRules::deadlock_of(table, asker);
   }
   Token issue_token(Token& last, const LockRecord& lock) const override {
     if (on(TableMutant::token_forgotten) && lock.holders.empty() && lock.queue.empty()) return Token{1};

@@ -228,6 +228,26 @@ std::vector<LockRow> step_rows(LockService service) {
   return rows;
 }
 
+/// Each gives up or refuses what it should keep or grant.
+std::vector<LockRow> overeager_rows() {
+  return {
+      {on(LockMutant::withdraws_held_lock),
+       "LockClientRules::may_withdraw",
+       {"lock.withdraws_held_lock",
+        "a client whose second acquisition of a lock times out sends a release, which may undo the first",
+        "lock.no_forgotten_place", "invented for Orrery, not taken from a bug report"}},
+      {on(LockMutant::notes_half_time),
+       "LockServerRules::time_left",
+       {"lock.notes_half_time", "the leader logs only half of the time that a silent client's session has left",
+        "lock.session_kept", "invented for Orrery, not taken from a bug report"}},
+      {on(TableMutant::chain_as_deadlock),
+       "LockTableRules::deadlock_of",
+       {"lock.chain_as_deadlock",
+        "a request is refused as a deadlock whenever the lock's holder waits for another lock", "lock.no_deadlock",
+        "invented for Orrery, not taken from a bug report"}},
+  };
+}
+
 const std::vector<LockRow>& lock_rows(LockService service) {
   static const auto with_common = [](LockService which, std::vector<LockRow> rows) {
     for (LockRow& row : common_rows()) rows.push_back(std::move(row));
@@ -256,6 +276,7 @@ const std::vector<LockRow>& lock_rows(LockService service) {
                       "KeyTableRules::may_disown",
                       {"lock.disowns_anybodys", "a release frees a key without checking which session owns it",
                        "lock.release_frees_own", "invented for Orrery, not taken from a bug report"}});
+    if (which == LockService::table) rows.append_range(overeager_rows());
     return rows;
   };
   static const std::vector<LockRow> of_table = with_common(LockService::table, table_rows());

@@ -27,6 +27,8 @@ enum class LockMutant : std::uint8_t {
   keepalive_follows_retries,
   renews_without_pause,
   timeout_keeps_session,
+  withdraws_held_lock,
+  notes_half_time,
 };
 enum class TableMutant : std::uint8_t {
   wakes_everybody,
@@ -41,6 +43,7 @@ enum class TableMutant : std::uint8_t {
   waiters_overtaken,
   grants_in_silence,
   expires_the_renewed,
+  chain_as_deadlock,
 };
 enum class KeyMutant : std::uint8_t {
   orphans_stay,

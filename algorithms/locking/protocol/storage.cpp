@@ -59,7 +59,7 @@ void Storage::answer_durable(Context& context, Resource& resource, Lsn upto) {
     context.send_now(taken.client, Message::of(WriteReply{taken.write.round, true}));
   }
   std::erase_if(resource.pending, [&](const Pending& taken) { return taken.lsn <= upto; });
-  if (!resource.pending.empty()) unsynced_.insert(resource.name);
+  if (rules_->awaits_next_sync(!resource.pending.empty())) unsynced_.insert(resource.name);
 }
 
 }  // namespace orrery::locking

@@ -76,8 +76,8 @@ constexpr std::array redlock_claims{Claim::belief_exclusion,   Claim::resource_n
 /// Redlock has no tokens, so the last does not apply to it.
 std::span<const StepClaim> lease_step_claims(bool independent) {
   using enum StepClaim;
-  static constexpr std::array all{confirmed_by_quorum,  used_while_held, requests_distinct,
-                                  acknowledged_is_kept, lease_kept,      fenced_only_if_stale};
+  static constexpr std::array all{confirmed_by_quorum, used_while_held, requests_distinct,   acknowledged_is_kept,
+                                  stored_is_answered,  lease_kept,      fenced_only_if_stale};
   return std::span<const StepClaim>(all).first(all.size() - (independent ? 1 : 0));
 }
 

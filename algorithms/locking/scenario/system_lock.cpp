@@ -87,8 +87,8 @@ constexpr std::array key_claims{
     TableClaim::no_orphan,        TableClaim::barrier,     TableClaim::no_forgotten_place, TableClaim::queued,
     TableClaim::session_expired};
 constexpr std::array service_step_claims{StepClaim::confirmed_by_quorum, StepClaim::used_while_held,
-                                         StepClaim::requests_distinct, StepClaim::acknowledged_is_kept,
-                                         StepClaim::fenced_only_if_stale};
+                                         StepClaim::requests_distinct,   StepClaim::acknowledged_is_kept,
+                                         StepClaim::stored_is_answered,  StepClaim::fenced_only_if_stale};
 /// Where keys stand in an order, that order means that a lock has one holder: there is nothing to judge. It knows no
 /// lock-delay.
 constexpr std::array not_of_order{TableClaim::server_exclusion, TableClaim::lock_delay};

@@ -74,8 +74,8 @@ TEST_CASE("chaos finds every mutant of lease locks, and every claim that can fal
         std::set<std::string>{"lock.belief_exclusion", "lock.bounded_messages", "lock.fenced_only_if_stale",
                               "lock.holder_keeps_lock", "lock.never_resurrected", "lock.not_given_up_early",
                               "lock.progress", "lock.release_frees_own", "lock.requests_distinct",
-                              "lock.resource_never_goes_back", "lock.server_exclusion", "lock.tokens_grow",
-                              "lock.unlocks_all"});
+                              "lock.resource_never_goes_back", "lock.server_exclusion", "lock.stored_is_answered",
+                              "lock.tokens_grow", "lock.unlocks_all"});
 }
 TEST_CASE("chaos finds every mutant of Redlock, and every claim that can fall falls") {
   NEEDS(need::no_sanitizer());
@@ -86,26 +86,14 @@ TEST_CASE("chaos finds every mutant of Redlock, and every claim that can fall fa
 }
 TEST_CASE("chaos finds every mutant of the lock service") {
   NEEDS(need::no_sanitizer());
-  CHECK(finds_mutants("raft-lock") == std::set<std::string>{"lock.belief_exclusion",
-                                                            "lock.bounded_messages",
-                                                            "lock.fifo",
-                                                            "lock.holder_keeps_lock",
-                                                            "lock.lock_delay",
-                                                            "lock.no_forgotten_place",
-                                                            "lock.no_herd",
-                                                            "lock.no_lost_wakeup",
-                                                            "lock.only_the_living",
-                                                            "lock.permits",
-                                                            "lock.reentrancy",
-                                                            "lock.release_frees_own",
-                                                            "lock.released",
-                                                            "lock.resource_never_goes_back",
-                                                            "lock.session_ends",
-                                                            "lock.session_kept",
-                                                            "lock.taken_in_turn",
-                                                            "lock.tokens_grow",
-                                                            "lock.told_again",
-                                                            "lock.waits_alive"});
+  CHECK(finds_mutants("raft-lock") ==
+        std::set<std::string>{"lock.belief_exclusion",   "lock.bounded_messages", "lock.fifo",
+                              "lock.holder_keeps_lock",  "lock.lock_delay",       "lock.no_deadlock",
+                              "lock.no_forgotten_place", "lock.no_herd",          "lock.no_lost_wakeup",
+                              "lock.only_the_living",    "lock.permits",          "lock.reentrancy",
+                              "lock.release_frees_own",  "lock.released",         "lock.resource_never_goes_back",
+                              "lock.session_ends",       "lock.session_kept",     "lock.taken_in_turn",
+                              "lock.tokens_grow",        "lock.told_again",       "lock.waits_alive"});
 }
 TEST_CASE("chaos finds every mutant of recipes") {
   NEEDS(need::no_sanitizer());

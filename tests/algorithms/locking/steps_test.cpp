@@ -28,6 +28,7 @@ TEST_CASE("each invariant about the steps of a lock is violated by a mutant") {
                                          {"lease-lock", "answers_before_disk", "acknowledged_is_kept"},
                                          {"lease-failover", "skips_changes", "acknowledged_is_kept"},
                                          {"lease-failover", "follows_old_primary", "acknowledged_is_kept"},
+                                         {"lease-lock", "answers_one_sync", "stored_is_answered"},
                                          {"redlock", "redlock_no_expiry", "lease_kept"},
                                          {"lease-lock", "fences_own_token", "fenced_only_if_stale"}}) {
     const std::string path = "scenarios/locking/" + row.swarm + "-chaos.json";

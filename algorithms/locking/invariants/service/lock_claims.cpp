@@ -80,7 +80,7 @@ std::span<const ClaimInfo> lock_claim_infos() {
                        {}}),
       rule_claim("lock.no_forgotten_place", "No client blocks a lock that it has given up",
                  "A client that has released a lock, or has failed to acquire it, neither holds nor waits for it in a "
-                 "session that it still renews."),
+                 "session that it still renews. It gives up one that it has acquired only in a release."),
       sometimes_claim("lock.queued", "A client waits for a lock.", "use more clients than locks"),
       titled("The session of a silent client expires",
              sometimes_claim("lock.session_expired",

@@ -38,6 +38,11 @@ class PlaceChecker {
   void on_request(const TableStep& step, const Message& command, const HolderChecker& holders) {
     Client& own = clients_[step.node];
     if (command.as<Open>() != nullptr) own.acquired.clear();
+    if (const auto* drop = command.as<Drop>(); drop != nullptr && own.command.as<Release>() == nullptr)
+      step.check(TableClaim::no_forgotten_place, !own.acquired.contains(drop->lock), [&] {
+        return cited(step.world, "{} gives up {}, which it has acquired and not released", step.node,
+                     CitedKey{drop->lock});
+      });
     const auto* keepalive = command.as<KeepAlive>();
     if (keepalive == nullptr) return;
     const std::string* busy = lock_of_operation(own.command);

@@ -29,6 +29,8 @@ std::span<const ClaimInfo> step_claim_infos() {
       rule_claim("lock.acknowledged_is_kept", "What is acknowledged is kept",
                  "A lease server, a replica or the storage acknowledges a change only once it and all before it are "
                  "stored as the options require, and never goes back behind it."),
+      rule_claim("lock.stored_is_answered", "A stored write is acknowledged",
+                 "The storage acknowledges a write as soon as the disk reports it durable."),
       rule_claim("lock.lease_kept", "A lease lasts exactly as long as it was granted",
                  "Until a lease is released or has run out on the server's clock, only its holder can extend or "
                  "release it. From then on, any client can acquire the lock.",

@@ -20,6 +20,7 @@ enum class StepClaim : std::uint8_t {
   used_while_held,
   requests_distinct,
   acknowledged_is_kept,
+  stored_is_answered,
   lease_kept,
   fenced_only_if_stale,
 };

@@ -1,4 +1,4 @@
-// Invariants about the storage: it acknowledges a write only once that is on disk, and rejects only stale ones.
+// Invariants about the storage: it acknowledges a write when that is on disk, and rejects only stale ones.
 #pragma once
 
 #include <algorithm>
@@ -30,6 +30,7 @@ class StorageChecker {
       const auto* reply = send == nullptr ? nullptr : send->message.as<WriteReply>();
       if (reply != nullptr && reply->accepted) check_logged(step, *send, reply->round);
     }
+    if (step.kind == EventKind::durable) check_answered(step);
     if (write == nullptr) return;
     Token& highest = highest_[write->resource];
     step.check(StepClaim::fenced_only_if_stale, write->token < highest || !rejects(step), [&] {
@@ -54,6 +55,14 @@ class StorageChecker {
       return cited(step.world, "{} acknowledges a write of {} before it is on disk", step.node, send.to);
     });
     if (first != end) logged_.erase(first);
+  }
+
+  void check_answered(const NodeStep& step) const {
+    const auto waiting = std::ranges::find_if(logged_, [this](const auto& each) { return each.second <= durable_; });
+    step.check(StepClaim::stored_is_answered, waiting == logged_.end(), [&] {
+      return cited(step.world, "{} does not acknowledge a write of {} that is on disk", step.node,
+                   waiting->first.first);
+    });
   }
 
   Lsn durable_{};  ///< as the disk has told it

@@ -191,10 +191,9 @@ void LockClient::begin_acquire(Context& context) {
 }
 
 void LockClient::give_up(Context& context) {
-  // A lock that it has already must not be dropped: whether it has it once or twice now, nobody can tell it.
-  const bool has_it = find(wanted().lock) != nullptr;
+  const bool may_withdraw = rules().may_withdraw(find(wanted().lock) != nullptr);
   auto withdrawal = config_->recipe->withdraw(state.doing->attempt);
-  if (!state.doing->leaving && state.open && !has_it && withdrawal) {
+  if (!state.doing->leaving && state.open && may_withdraw && withdrawal) {
     state.doing->leaving = true;
     ask(context, std::move(*withdrawal));
     return context.set_timer(end_timer, config_->options.patience);

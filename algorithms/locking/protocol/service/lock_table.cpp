@@ -7,7 +7,6 @@
 #include "algorithms/locking/protocol/service/lock_change.hpp"
 #include "algorithms/locking/protocol/service/lock_facts.hpp"
 #include "algorithms/locking/protocol/service/table_rules.hpp"
-#include "algorithms/locking/protocol/service/wait_graph.hpp"
 #include "algorithms/process/ensure.hpp"
 
 namespace orrery::locking {
@@ -72,7 +71,7 @@ Message LockChange::take(const Take& command) {
   own->locks.push_back(command.lock);
   lock.queue.push_back({asker_.session, asker_.serial, command.mode, ++table_.places});
   if (table_.settings.deadlock_detection)
-    if (const auto found = find_cycle(table_, asker_.session)) {
+    if (const auto found = rules().deadlock_of(table_, asker_.session)) {
       DeadlockFound fact{0, command.lock, {}};
       for (const kv::SessionId each : *found) fact.cycle.push_back(each.client);
       tell(std::move(fact));

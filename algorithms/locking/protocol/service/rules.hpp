@@ -76,6 +76,8 @@ class LockClientRules {
   [[nodiscard]] virtual bool must_renew_at_once(const LockClientState& /*state*/, bool is_reply_outdated) const {
     return is_reply_outdated;
   }
+  /// A client that gives up a second acquisition cannot tell whether it was applied, so a release could undo the first.
+  [[nodiscard]] virtual bool may_withdraw(bool holds_lock) const { return !holds_lock; }
   /// A request that timed out may have left the client a place in a lock, which only the end of the session frees.
   virtual void abandon_session(LockClient& client, Context& context) const {
     client.lose_session(context, "abandoned");

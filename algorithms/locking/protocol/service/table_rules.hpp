@@ -11,6 +11,7 @@
 #include "algorithms/locking/protocol/service/key_table.hpp"
 #include "algorithms/locking/protocol/service/lock_change.hpp"
 #include "algorithms/locking/protocol/service/lock_table.hpp"
+#include "algorithms/locking/protocol/service/wait_graph.hpp"
 
 namespace orrery::locking {
 
@@ -30,6 +31,11 @@ class LockTableRules : public SessionRules {
   }
   /// A new request never overtakes a waiter. Otherwise a stream of readers could starve a writer.
   [[nodiscard]] virtual bool may_skip_queue(const LockRecord& lock, Mode /*mode*/) const { return lock.queue.empty(); }
+  /// Only a request that closes a cycle in the wait-for graph is refused. Returns that cycle.
+  [[nodiscard]] virtual std::optional<std::vector<kv::SessionId>> deadlock_of(const LockTable& table,
+                                                                              kv::SessionId asker) const {
+    return find_cycle(table, asker);
+  }
   /// Tokens come from one counter for the whole table, which outlives the record of an idle lock, so they only grow.
   [[nodiscard]] virtual Token issue_token(Token& last, const LockRecord& /*lock*/) const { return ++last; }
 
