@@ -101,12 +101,11 @@ bool Server::replay(const Durable& durable, std::uint64_t count) {
 }
 
 void Server::on_timer(Context& context, TimerId timer) {
-  if (timer == heartbeat_timer)
-    send_heartbeats(context);
-  else if (rules_->membership->is_eligible(state, context.self()))
-    campaign(context, false);
-  else
-    reset_election_timer(context);
+  if (timer == heartbeat_timer) return send_heartbeats(context);
+  if (rules_->membership->is_eligible(state, context.self())) return campaign(context, false);
+  // Thesis §6.2: a removed server hears of no later leader, and would redirect clients to this one forever.
+  state.leader = no_node;
+  reset_election_timer(context);
 }
 
 void Server::on_durable(Context& context, Lsn upto) {

@@ -121,6 +121,7 @@ void become_follower(Server& server, Term term, Duty& duty) {
 
 void on_election_timeout(Server& server, Duty& duty) {
   duty.restarts_timer = true;
+  server.leader = no_node;
   if (!may_stand(server)) return;
   become(server, Role::pre_candidate);
   if (!server.options().pre_vote || wins_with(server, server.self)) return stand(server, false, duty);

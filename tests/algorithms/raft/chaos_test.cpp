@@ -194,4 +194,8 @@ TEST_CASE("in the swarm half a minute without any leader is as good an answer as
   swarm::comes_through_late("scenarios/raft/chaos.json", {200'878});
 }
 
+TEST_CASE("a removed learner does not redirect clients to its last leader forever") {
+  CHECK(sim::run(swarm::load("tests/data/raft/removed-learner.json").plan, 1).as_expected);
+}
+
 }  // namespace raft_chaos_test
