@@ -31,15 +31,16 @@ class ComingTrue {
       came_ = !lasts_ || now - since_ > within;
       return true;
     }
-    if (lasts_) since_ = std::max(now, quiet.late_until);
-    lasts_ = false;
+    if (lasts_ || was_excused_) since_ = std::max(now, quiet.late_until);
+    lasts_ = was_excused_ = false;
     return now - since_ <= within;
   }
-  /// The property is excused for now: its time limit starts later.
+  /// The property is excused for now: its time limit starts when it is next checked.
   void put_off(const QuietTime& quiet, Duration now) {
     number_ = quiet.number;
     since_ = std::max(now, quiet.late_until);
     came_ = lasts_ = false;
+    was_excused_ = true;
   }
   /// Whether nothing is left to check in this quiet time.
   [[nodiscard]] bool is_settled(const QuietTime& quiet) const { return number_ == quiet.number && came_; }
@@ -55,11 +56,13 @@ class ComingTrue {
     since_ = quiet.deadlines_start();
     came_ = false;
     lasts_ = lasts;
+    was_excused_ = false;
   }
 
   std::uint32_t number_ = ~0U;
   Duration since_{};
   bool came_ = false;
+  bool was_excused_ = false;
   bool lasts_ = false;  // true since before the quiet time began
 };
 

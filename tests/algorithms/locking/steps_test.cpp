@@ -50,4 +50,10 @@ TEST_CASE("the group `protocol` gives way to a mutant that is listed for a later
   CHECK(end_with(R"("protocol")") == "lock.confirmed_by_quorum");
 }
 
+TEST_CASE("the time limit of a lock begins when a client first waits, however long nothing has happened") {
+  for (const std::string kind : {"lease-lock", "redlock"})
+    CHECK(test::end_of(test::story(
+              kind, R"("workload": [)" + test::ops("c1", R"({"at": "25s", "op": "acquire L"})") + "]")) == "pass");
+}
+
 }  // namespace orrery::locking::steps_test
