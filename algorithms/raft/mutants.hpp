@@ -100,6 +100,7 @@ enum class Mutant : std::uint8_t {
   longer_log_wins,
   stale_snapshot_image,
   retry_extends_transfer,
+  chunk_storm,
 };
 
 [[nodiscard]] std::vector<MutantSpec> mutant_specs();

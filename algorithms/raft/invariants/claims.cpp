@@ -303,9 +303,11 @@ std::span<const ClaimInfo> claim_infos() {
       rule_claim("raft.match_index_acknowledged", "Leaders count only acknowledged entries",
                  "A leader's match_index for a follower is at most what that follower has acknowledged in this term, "
                  "and starts over when the follower has lost its disk (Raft paper §5.3; thesis §3.8)."),
-      rule_claim("raft.resends_for_a_reason", "Entries are resent only for a reason",
-                 "A leader sends each entry to a follower once. It goes back only after a rejection, a snapshot or a "
-                 "heartbeat interval, and then at most twice (Ongaro's thesis §10.2.2)."),
+      rule_claim(
+          "raft.resends_for_a_reason", "Entries are resent only for a reason",
+          "A leader sends each entry to a follower once. It goes back only after a rejection, a snapshot or a "
+          "heartbeat interval, and then at most twice (Ongaro's thesis §10.2.2). It repeats a snapshot chunk only "
+          "as a heartbeat."),
       rule_claim("raft.appends_for_a_reason", "Leaders append only for a reason",
                  "A leader does not append a retry of a request that it has appended and not yet applied. Without a "
                  "request, it appends only its no-op and the few entries that finish a membership change."),

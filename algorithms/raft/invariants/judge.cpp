@@ -272,6 +272,8 @@ class Checkers {
     } else if (const auto* reply = send.message.as<kv::Reply>()) {
       if (reply->status == kv::Status::ok) responses_.on_response(event, *reply, applied_, reads_);
       appends_.on_answer(event, send.to);
+    } else if (const auto* chunk = send.message.as<InstallSnapshot>()) {
+      replication_.check_resend(event, send.to, *chunk);
     } else if (send.message.as<TimeoutNow>() != nullptr) {
       reads_.on_timeout_now_sent(event);
     }

@@ -68,6 +68,16 @@ void ReplicationChecker::check_resend(const ServerEvent& event, NodeId follower,
   if (goes_back && link.resends_left > 0) --link.resends_left;
 }
 
+void ReplicationChecker::check_resend(const ServerEvent& event, NodeId follower, const InstallSnapshot& chunk) {
+  const std::pair place(chunk.last_index, chunk.offset);
+  const bool is_repeated = std::exchange(links_of(event)[event.config.rank_of(follower)].chunk, place) == place;
+  const bool is_answer = event.step.from == follower && event.received<InstallSnapshotReply>() != nullptr;
+  event.check(Claim::resends_for_a_reason, !is_repeated || !is_answer || chunk.again,
+              "InstallSnapshot floods the network: a duplicated reply from {} makes the leader resend the chunk at "
+              "offset {}",
+              follower, chunk.offset);
+}
+
 void ReplicationChecker::check_progress(const ServerEvent& event) {
   const State& state = event.server.state;
   const std::uint32_t self = event.rank();

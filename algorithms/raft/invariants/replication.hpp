@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "algorithms/raft/invariants/server_event.hpp"
@@ -17,6 +18,7 @@ class ReplicationChecker {
   /// The leader has received a reply of its term. Returns whether another replica has replied before.
   bool on_reply(const ServerEvent& event);
   void check_resend(const ServerEvent& event, NodeId follower, const AppendEntries& append);
+  void check_resend(const ServerEvent& event, NodeId follower, const InstallSnapshot& chunk);
   void check_progress(const ServerEvent& event);
   static void check_size(const ServerEvent& event, const AppendEntries& append);
   static void check_retry(const ServerEvent& event, const AppendEntries& request);
@@ -37,6 +39,7 @@ class ReplicationChecker {
     ReplicaId replica{};      ///< of the last reply
     std::uint8_t resends_left = resends_per_loss;
     bool has_lost_disk = false;  ///< several replicas have replied
+    std::pair<LogIndex, std::uint64_t> chunk{};  ///< the snapshot and the offset that were last sent
     ReplicaId checked{};         ///< the last replica whose first reply was checked
   };
 

@@ -374,6 +374,10 @@ PublishedEffort sandtable(const std::string& bug, std::string effort) {
                  "each retry of a leadership transfer restarts its timeout, so the leader accepts no requests for as "
                  "long as the operator retries",
                  "raft.takes_requests", "invented for Orrery, not taken from a bug report"}),
+      replacing("StorageRules::answers_last_chunk",
+                {"raft.chunk_storm",
+                 "a duplicated reply makes the leader send a snapshot chunk again, so the rest is sent twice too",
+                 "raft.resends_for_a_reason", "a bug that Orrery's own Raft implementation once had"}),
   };
 }
 

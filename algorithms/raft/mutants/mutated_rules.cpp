@@ -204,6 +204,9 @@ struct MutatedStorage final : Mutated<StorageRules> {
   bool is_next_chunk(std::uint64_t received, std::uint64_t offset) const override {
     return on(Mutant::piece_taken_twice) ? offset <= received : Correct::is_next_chunk(received, offset);
   }
+  bool answers_last_chunk(const Progress& progress, const InstallSnapshotReply& reply) const override {
+    return on(Mutant::chunk_storm) || Correct::answers_last_chunk(progress, reply);
+  }
   Term term_after(const InstallSnapshot& request) const override {
     return on(Mutant::term_from_snapshot) ? request.last_term : Correct::term_after(request);
   }

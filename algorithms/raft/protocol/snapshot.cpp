@@ -137,7 +137,7 @@ void Server::on(Context& context, NodeId from, const InstallSnapshotReply& reply
   Progress* const progress = record_reply(context, rank, reply.term, reply.round, reply.replica);
   if (progress == nullptr || progress->mode != Progress::Mode::snapshot || reply.last_index != progress->snapshot)
     return;
-  progress->awaiting = false;
+  if (rules_->storage->answers_last_chunk(*progress, reply)) progress->awaiting = false;
   progress->received = reply.received;
   Batch batch;
   if (reply.installed) {

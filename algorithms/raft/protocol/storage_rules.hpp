@@ -47,6 +47,11 @@ class StorageRules {
   [[nodiscard]] virtual bool is_next_chunk(std::uint64_t received, std::uint64_t offset) const {
     return offset == received;
   }
+  /// A reply that reports nothing new is a duplicate. If it released the next chunk again, each duplicate would start a
+  /// further stream of chunks: the Sorcerer's Apprentice bug of TFTP (RFC 1123 §4.2.3.1).
+  [[nodiscard]] virtual bool answers_last_chunk(const Progress& progress, const InstallSnapshotReply& reply) const {
+    return reply.installed || reply.received != progress.received;
+  }
   /// The term of the snapshot's last entry is history. The server's term is that of the leader that sent it.
   [[nodiscard]] virtual Term term_after(const InstallSnapshot& request) const { return request.term; }
   /// Figure 13, rules 6 and 7: later entries are valid only if they follow the snapshot's last entry.

@@ -114,8 +114,8 @@ void on(Server& server, NodeId from, const AppendEntriesReply& reply, Occasion& 
 void on(Server& server, NodeId from, const InstallSnapshotReply& reply, Occasion& occasion, Duty& duty) {
   Peer* const peer = record_reply(server, from, reply, occasion, duty);
   if (peer == nullptr || reply.last_index != peer->snapshot) return;
-  peer->received = reply.received;
-  peer->waits = !reply.installed;
+  const bool has_news = std::exchange(peer->received, reply.received) != reply.received;
+  peer->waits = has_news && !reply.installed;
   if (!reply.installed) return;
   peer->match = std::max(peer->match, std::exchange(peer->snapshot, {}));
   peer->idle = true;

@@ -81,6 +81,14 @@ void needs_two_snapshots(Cluster& cluster) {
     catch_up_server_2(cluster);
   }
 }
+void chunk_reply_is_duplicated(Cluster& cluster) {
+  lead_everywhere(cluster);
+  commit_writes(cluster, 5, {0, 1, first_client});
+  cluster.heartbeat(0);
+  cluster.settle([](const Flight& flight) { return flight.message.as<InstallSnapshotReply>() == nullptr; });
+  cluster.put(cluster.copies(type<InstallSnapshotReply>()));
+  cluster.settle();
+}
 void restarts_from_a_snapshot(Cluster& cluster) {
   lead_everywhere(cluster);
   commit_writes(cluster, 5, {0, 1, 2, first_client});
@@ -122,6 +130,8 @@ void operator_retries_a_transfer(Cluster& cluster) {
 std::vector<Story> cause_stories() {
   const Setup plain{3, 5, {}, {}, {}};
   const Setup snapshots{3, 1, {}, {{"snapshot_every", std::int64_t{2}}, {"keep_entries", std::int64_t{0}}}, {}};
+  Setup chunks = snapshots;
+  chunks.options["snapshot_chunk"] = std::int64_t{16};
   const Setup read_index{3, 2, {}, {{"reads", std::string("read_index")}}, {}};
   return {
       {"raft.retry_storm", "raft.appends_for_a_reason", plain, retry_while_pending},
@@ -131,6 +141,7 @@ std::vector<Story> cause_stories() {
       {"raft.longer_log_wins", "raft.vote_up_to_date", plain, long_old_log_stands},
       {"raft.tail_cut_without_conflict", "raft.keeps_matching_entries", plain, old_heartbeat_follows_an_entry},
       {"raft.stale_snapshot_image", "raft.snapshot_is_committed", snapshots, needs_two_snapshots},
+      {"raft.chunk_storm", "raft.resends_for_a_reason", chunks, chunk_reply_is_duplicated},
       {"raft.snapshot_without_sessions", "raft.state_machines_agree", snapshots, restarts_from_a_snapshot},
       {"raft.torn_tail_halts", "raft.restart_keeps_state", plain, restarts_with_a_torn_record},
       {"raft.read_index_for_all", "raft.reads_follow_a_quorum", read_index, read_overtakes_a_read_index},
