@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <tuple>
+#include <utility>
 
 #include "algorithms/failover/protocol/records.hpp"
 #include "algorithms/process/exploring.hpp"
@@ -22,6 +23,18 @@ Duration silence(const Told& told, NodeId of, Epoch epoch, Duration since, Durat
   if (told.notices_restarts && !node.last.leading && node.last.epoch == epoch) return Duration::max();
   const Duration served = node.served_in == epoch ? node.served : Duration(0);
   return std::max(now - node.heard, now - std::max({served, since, told.boot}));
+}
+
+/// If the monitor's clock has gained on true time, all that it has heard seems to it that much older.
+void follow_clock(Told& told, const Step& step) {
+  const Duration ahead = step.inputs.now.time_since_epoch() - step.now;
+  const Duration gain = ahead - std::exchange(told.clock_ahead, ahead);
+  if (gain <= Duration(0) || step.kind == EventKind::start) return;
+  told.boot -= gain;
+  for (HeardNode& node : told.nodes) {
+    node.heard -= gain;
+    node.served -= gain;
+  }
 }
 
 }  // namespace
@@ -87,6 +100,7 @@ void Heard::follow(const Step& step, const Config& config) {
   if (config.log != nullptr) follow_decisions(step);
   Told& told = told_[step.node.value];
   if (told.nodes.empty()) return;  // not a monitor
+  if (step.kind != EventKind::fault) follow_clock(told, step);
   // What it reported before it went down stays valid for a while.
   if (step.kind == EventKind::fault && !step.world.up(step.node))
     for (Shard shard = 0; shard < shards_.size(); ++shard) note_silences(step, config, shard, no_node);

@@ -26,6 +26,7 @@ struct HeardNode {
 /// What one monitor has received and logged.
 struct Told {
   Duration boot{};
+  Duration clock_ahead{};         ///< its monotonic clock minus true time, at its last step
   bool notices_restarts = false;  ///< the option `resume_on_restart`
   std::vector<HeardNode> nodes;   ///< by id
   /// The newest configurations in its log, by shard. Several are kept, because a crash may lose the last one.

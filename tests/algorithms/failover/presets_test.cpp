@@ -142,4 +142,12 @@ TEST_CASE("without suspect_after, dead_after must be longer than a heartbeat") {
                     doctest::Contains("dead_after"));
 }
 
+TEST_CASE("monitors whose clocks jump may consider a primary down that was not silent for long") {
+  const std::string jumps = R"("clock_jump": "all", "by": "5s", "clock": "monotonic")";
+  const sim::RunResult result =
+      run_fault(R"("nodes": 3)", fmt::format(R"({0}}}, {{"from": "21s", "every": "100ms", "times": 50, {0})", jumps),
+                R"("check": ["!defaults", "failover.quorum"])");
+  CHECK_FALSE(result.violation);
+}
+
 }  // namespace failover_presets_test

@@ -315,7 +315,7 @@ void BalancingJudge::follow_message(const Step& step, Books& books, const Send& 
         "missing",
         send.to);
   });
-  SeenAttempt attempt{serve->attempt, send.to, step.now, serve->client};
+  SeenAttempt attempt{serve->attempt, send.to, step.now, step.inputs.now, serve->client};
   if (!books.said.empty()) {
     attempt.earlier = std::move(books.said.front().earlier);
     books.said.erase(books.said.begin());
@@ -329,7 +329,7 @@ void BalancingJudge::judge_end(const Step& step, Books& books, const Concluded& 
   bool right = attempt != books.attempts.end() && attempt->second.backend == fact.backend;
   if (right && fact.status == Status::timeout) {
     const Duration most = books.options->balancer.timeout;
-    right = step.now - attempt->second.sent >= most - most / 50 - std::chrono::milliseconds(10);
+    right = step.inputs.now - attempt->second.sent_by_clock >= most - most / 50 - std::chrono::milliseconds(10);
   } else if (right && fact.status == Status::canceled) {
     right =
         step.kind == EventKind::deliver && step.message->as<Cancel>() != nullptr && step.from == attempt->second.client;

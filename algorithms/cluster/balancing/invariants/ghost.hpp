@@ -47,6 +47,7 @@ struct SeenAttempt {
   AttemptId id{};
   NodeId backend = no_node;
   Duration sent{};
+  Monotonic sent_by_clock{};  ///< the balancer's, which times it out
   NodeId client = no_node;
   std::vector<NodeId> earlier{};  ///< the backends of its request's earlier attempts
   bool is_refused = false;        ///< its connection was
