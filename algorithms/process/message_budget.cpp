@@ -31,7 +31,7 @@ class BudgetChecker final : public Judge {
       if (const auto* send = std::get_if<Send>(&effect)) spend(step.node, send->message);
       if (std::holds_alternative<Finish>(effect)) close_operations(step.node, 1);
     }
-    if (spent_ > allowed_) allowed_ = budget_->allowed(activity_);
+    if (spent_ > allowed_) renew();
     verdicts.check(0, spent_ <= allowed_, step.node, [&] { return evidence(step); });
   }
 
@@ -43,8 +43,16 @@ class BudgetChecker final : public Judge {
   struct Spending {
     const Type* type;
     NodeId last_sender;
-    std::uint64_t amount;
+    std::uint64_t amount = 0;
+    std::uint64_t recent = 0;  ///< halved whenever the budget is renewed
   };
+
+  /// A flood may begin late, and need not outnumber all that was rightly sent before it.
+  void renew() {
+    allowed_ = budget_->allowed(activity_);
+    if (spent_ > allowed_) return;
+    for (Spending& each : by_type_) each.recent /= 2;
+  }
 
   void note_activity(const Step& step) {
     if (nodes_.size() <= step.node.value) nodes_.resize(step.node.value + 1);
@@ -78,13 +86,14 @@ class BudgetChecker final : public Judge {
     if (cost == 0) return;
     spent_ += cost;
     auto found = std::ranges::find(by_type_, &message.type(), &Spending::type);
-    if (found == by_type_.end()) found = by_type_.insert(found, {&message.type(), sender, 0});
+    if (found == by_type_.end()) found = by_type_.insert(found, {&message.type(), sender});
     found->last_sender = sender;
     found->amount += cost;
+    found->recent += cost;
   }
 
   [[nodiscard]] CitedEvidence evidence(const Step& step) const {
-    const Spending& most = *std::ranges::max_element(by_type_, {}, &Spending::amount);
+    const Spending& most = *std::ranges::max_element(by_type_, {}, &Spending::recent);
     return cited(step.world,
                  "{} floods the network, last from {}: it accounts for {} of {} messages, but {} client requests and "
                  "the time that has passed justify at most {}",

@@ -132,4 +132,19 @@ TEST_CASE("options that contradict each other are refused") {
   CHECK(trouble_of(R"("backends": 0)") != "loaded");
 }
 
+TEST_CASE("an attempt may time out early if the balancer's clock jumps") {
+  const sim::Plan plan = story(R"("workload": [{"kind": "requests", "clients": 8, "think": "0s"}],
+      "faults": [{"at": "1s", "clock_jump": "n1", "by": "5s", "clock": "monotonic"}], "duration": "2s")");
+  CHECK_FALSE(sim::run(plan, 1).violation);
+}
+
+TEST_CASE("a flood is named although more of another message was sent before it") {
+  const sim::RunResult result =
+      sim::run(story(R"("workload": [{"kind": "requests", "clients": 2, "rate": "20/s"}],
+      "faults": [{"at": "3s", "crash": "b1", "lose": "nothing"}], "mutants": ["cluster.failed_check_repeated"])"),
+               1);
+  REQUIRE(result.violation);
+  CHECK(result.violation->evidence.contains("Check floods the network"));
+}
+
 }  // namespace balancing_stories_test
