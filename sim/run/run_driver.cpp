@@ -21,10 +21,10 @@ std::string most_frequent_event(const World& world, std::uint64_t events) {
   std::map<std::string, std::uint64_t> counts;
   std::uint64_t seen = 0;
   for (; seen < looked_at; ++seen) {
-    const std::vector<PendingEvent> pending = copy.pending();
-    if (pending.empty()) break;
-    const std::string text = event_text(copy.setup(), pending.front());
-    ++counts[pending.front().kind == EventKind::durable ? text.substr(0, text.find(" up to")) : text];
+    const std::optional<PendingEvent> next = copy.first_pending();
+    if (!next) break;
+    const std::string text = event_text(copy.setup(), *next);
+    ++counts[next->kind == EventKind::durable ? text.substr(0, text.find(" up to")) : text];
     try {
       if (!copy.step_until(Duration::max())) break;
     } catch (const EnsureFailure&) {  // the run itself never gets this far
