@@ -268,13 +268,19 @@ Shrunk shrink_within(const ShrinkRequest& request, ProcessPair& pair, nanosecond
   const Recorded found =
       record(request, budget, [&](const Recorded& run) { pair.say(found_mark + failure_text(run)); });
   if (found.failure == sim::Failure{}) {
-    report.why = found.result.failure.empty() ? "all properties passed" : found.result.failure;
+    report.why = found.result.failure.empty() ? "no property is violated" : found.result.failure;
     if (found.result.outcome != sim::RunOutcome::pass) report.outcome = Shrunk::Outcome::not_shrunk;
     return report;
   }
   report.claim = found.failure.claim;
   report.crash = found.failure.death.empty() ? found.failure.crash : found.failure.death;
   report.before = found.fell.size;
+  if (found.failure.death == hang && budget.is_out_of_time()) {
+    report.outcome = Shrunk::Outcome::not_shrunk;
+    report.why = too_short;
+    report.timed_out = true;
+    return report;
+  }
   if (found.failure.death == hang && found.backend().reruns_are_cheap())
     budget.set_hang_time(long_enough(found.result.events));
   else

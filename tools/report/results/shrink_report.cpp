@@ -58,6 +58,9 @@ void write_minimized(Console& console, const Minimized& result, const std::strin
   const auto& [shrunk, seed, file, was_interrupted, wall_ns] = result;
   if (shrunk.outcome == Shrunk::Outcome::passed) {
     console.out << fmt::format("seed {} does not fail: {}\n", seed, shrunk.why);
+  } else if (shrunk.outcome == Shrunk::Outcome::not_shrunk && shrunk.crash == hang) {
+    console.out << fmt::format("seed {}: the run hangs, or needs more time than one attempt has\n{}\n", seed,
+                               more_time(time));
   } else if (shrunk.outcome == Shrunk::Outcome::not_shrunk) {
     console.out << fmt::format("seed {}: {}, but the run could not be minimized: {}\n", seed, what_fell(shrunk),
                                visible_lines(shrunk.why));

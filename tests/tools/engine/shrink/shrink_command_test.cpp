@@ -69,7 +69,7 @@ TEST_CASE_FIXTURE(BrokenFile, "a find of pct is shrunk as one of pct") {
 TEST_CASE_FIXTURE(EchoFile, "what does not fail is a finding of its own, and nothing is written") {
   const Ran shrunk = orrery({"shrink", file, "-o", folder.at("small.json")});
   CHECK(shrunk.status == 1);
-  CHECK(shrunk.out == "seed 1 does not fail: all properties passed\n");
+  CHECK(shrunk.out == "seed 1 does not fail: no property is violated\n");
   CHECK_FALSE(folder.has("small.json"));
 }
 
