@@ -25,13 +25,6 @@ std::string in_words(std::string name) {
   return name;
 }
 
-// "44" of "commit 44" after "commit 43": what is said of the same is said once.
-std::string after_common_words(const std::string& before, const std::string& label) {
-  const std::size_t blank = label.rfind(' ');
-  const bool same = blank != std::string::npos && before.compare(0, blank + 1, label, 0, blank + 1) == 0;
-  return same ? label.substr(blank + 1) : label;
-}
-
 bool is_list(const nlohmann::ordered_json& value) {
   return value.is_array() && !value.empty() && value.front().is_string();
 }
@@ -168,17 +161,7 @@ class ModelBuilder {
   }
 
   void add(const TraceRecord& record, const FactObserved& fact) {
-    if (fact.label.empty()) return;
-    if (!model_.facts.empty()) {
-      FactMark& last = model_.facts.back();
-      if (last.event == record.event && last.node == *record.node) {
-        last.text += ", " + after_common_words(last_fact_, fact.label);
-        last_fact_ = fact.label;
-        return;
-      }
-    }
-    last_fact_ = fact.label;
-    model_.facts.push_back({*record.node, record.time, record.event, fact.label});
+    if (!fact.label.empty()) model_.reporters.insert(record.node.value());
   }
 
   void add(const TraceRecord& record, const OperationStep& step) {
@@ -288,7 +271,6 @@ class ModelBuilder {
   std::map<std::string, std::size_t> operation_of_;
   std::multimap<std::string, std::size_t> cut_of_, fault_of_;      // those that have not ended, by what they name
   std::unordered_set<std::uint64_t> status_events_, boot_events_;  // in which a node goes down, comes up
-  std::string last_fact_;
   std::vector<std::optional<FaceMark>> last_face_;
   std::vector<std::optional<std::size_t>> open_status_;
 };

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -79,13 +80,6 @@ struct NoteMark {
   std::string text;
 };
 
-struct FactMark {
-  std::size_t node = 0;
-  TraceTime time = 0;
-  std::uint64_t event = 0;
-  std::string text;  // the facts of one node in one event share a mark
-};
-
 struct Operation {
   std::size_t node = 0;
   std::string label;
@@ -115,7 +109,7 @@ struct RunModel {
   std::vector<StatusSpan> statuses;
   std::vector<Cut> cuts;
   std::vector<FaultSpan> fault_spans;  // of every fault, in the order of their beginnings
-  std::vector<FactMark> facts;
+  std::set<std::size_t> reporters;     // the nodes that have a fact with a label
   std::vector<Operation> operations;
   std::vector<ViolationMark> violations;
   TraceTime end = 0;  // the last moment of the run

@@ -118,12 +118,5 @@ TEST_CASE("an operation tells what it got") {
   CHECK(has(tests::dot_of("history", trace), "get x \xE2\x86\x92 old"));
 }
 
-TEST_CASE("facts of one event that are about the same are said once") {
-  TraceFile trace = tests::heartbeats(2, 300 * kMs, true);
-  for (const char* label : {"commit 43", "commit 44"})
-    trace.records.push_back({9'000, 100 * kMs, 1, {}, FactObserved{"Committed", label, {}}});
-  CHECK(model_of(trace).facts.back().text == "commit 43, 44");
-}
-
 }  // namespace
 }  // namespace orrery::diagrams::faults_test

@@ -16,7 +16,7 @@ bool is_unused_service(const RunModel& model, std::size_t node) {
   const auto is_about = [&](const auto& mark) { return mark.node == node; };
   const auto changes = [&](const FaceMark& mark) { return mark.node == node && mark.time > 0; };
   return model.nodes[node].name == model.nodes[node].kind && std::ranges::none_of(model.flights, meets) &&
-         std::ranges::none_of(model.facts, is_about) && std::ranges::none_of(model.statuses, is_about) &&
+         !model.reporters.contains(node) && std::ranges::none_of(model.statuses, is_about) &&
          std::ranges::none_of(model.faces, changes);
 }
 
