@@ -15,8 +15,9 @@ namespace orrery::diagrams {
 
 namespace {
 
-/// The views of what the header declares, the most specific first.
-std::vector<std::string_view> declared_views(const TraceHeader& header) {
+/// The views of what the header declares, the most specific first. A minimized failure is long waits and then a burst,
+/// which no view with a time axis can show.
+std::vector<std::string_view> declared_views(const TraceHeader& header, bool is_minimized) {
   std::vector<std::string_view> names;
   if (header.waits) names.emplace_back("waits");
   if (header.handover) names.emplace_back("failover");
@@ -24,6 +25,7 @@ std::vector<std::string_view> declared_views(const TraceHeader& header) {
   if (header.gauges || header.handover) names.emplace_back("performance");
   if (header.ring) names.emplace_back("ring");
   if (!header.intervals.empty()) names.insert(names.end(), {"lock", "membership"});
+  if (is_minimized) std::erase_if(names, [](std::string_view name) { return name != "waits" && name != "ring"; });
   return names;
 }
 
@@ -119,8 +121,11 @@ ViewChoice choose_view(const Recording& recording, const ViewOptions& options) {
   // The page must not influence the choice.
   const ViewOptions part{
       .from = options.from, .to = options.to, .nodes = options.nodes, .show = options.show, .is_view_automatic = true};
+  // A scenario that consists of steps has no duration.
+  const bool is_minimized = !recording.model.violations.empty() && options.show.empty() &&
+                            (options.is_minimized || trace.header.duration == 0);
   std::optional<ViewInput> input;
-  for (const std::string_view name : declared_views(recording.trace.header)) {
+  for (const std::string_view name : declared_views(trace.header, is_minimized)) {
     const View* const view = find_view(name);
     if (!input) input.emplace(recording, part);
     if (can_honor(*view, options) && suits_run(*view, *input)) return {view, "the system declares what it shows"};

@@ -59,6 +59,24 @@ class PreparedRun {
   std::optional<ViewInput> input_;
 };
 
+/// Whether one of the key event's occurrences has a visible mark. A view without lanes lists every entry.
+bool is_drawn(const std::vector<Scene>& scenes, const EventGraph& graph, const KeyEvent& key) {
+  const auto shows_it = [&](const auto& each) {
+    const auto is_its = [&](Index event) {
+      return std::ranges::count(each.mark.records, graph.events[event].origin) > 0;
+    };
+    return !each.mark.is_hidden && std::ranges::any_of(key.occurrences, is_its);
+  };
+  const auto is_point = [&](const PointMark& point) { return point.symbol != Symbol::heading && shows_it(point); };
+  for (const Scene& scene : scenes)
+    for (const Part& part : scene.parts)
+      if (const auto* const lanes = std::get_if<LanePanel>(&part.panel);
+          lanes == nullptr || std::ranges::any_of(lanes->points, is_point) ||
+          std::ranges::any_of(lanes->arrows, shows_it) || std::ranges::any_of(lanes->spans, shows_it))
+        return true;
+  return false;
+}
+
 std::optional<TimeSpan> time_axis_of(const Scene& scene) {
   const auto* const lanes = scene.parts.empty() ? nullptr : std::get_if<LanePanel>(&scene.parts.front().panel);
   return lanes != nullptr ? std::optional(lanes->window) : std::nullopt;
@@ -171,16 +189,32 @@ Scene first_scene(const View& view, const Recording& recording, const ViewOption
   return std::move(run.presented(view.scenes(run.input())).front());
 }
 
-std::map<std::string, std::string> unmatched_entries(const View& view, const Recording& recording,
-                                                     const ViewOptions& options, const std::set<std::string>& entries) {
+std::map<std::string, std::string> unmatched_entries(const View& view, const Recording& recording, ViewOptions options,
+                                                     const Presentation& presentation,
+                                                     const std::set<std::string>& entries) {
   if (entries.empty()) return {};
   const std::optional<Recording> decoded =
       view.decodes_packets ? requests::decoded_run(recording, options) : std::nullopt;
   const EventGraph graph = graph_of(decoded ? *decoded : recording, true);
   std::map<std::string, std::string> unmatched;
+  options.show.clear();
   for (const std::string& entry : entries)
     if (std::string reason = ShowEntry(entry).mismatch(graph); !reason.empty())
       unmatched.emplace(entry, std::move(reason));
+    else
+      options.show.push_back(entry);
+  if (view.scenes == nullptr || options.show.empty()) return unmatched;
+  try {
+    const PreparedRun run(view, recording, options, presentation);
+    const std::vector<Scene> scenes = run.presented(view.scenes(run.input()));
+    for (const std::string& entry : options.show)
+      if (const auto key = ShowEntry(entry).key_event(run.input().graph, run.input().window); !key)
+        unmatched.emplace(entry, "it happens outside the time that `from` and `to` select");
+      else if (!is_drawn(scenes, run.input().graph, *key))
+        unmatched.emplace(entry, "it is not drawn, because `hide`, `nodes` or the view leaves it out");
+  } catch (const std::invalid_argument&) {
+    return unmatched;  // the view reports it when it is drawn
+  }
   return unmatched;
 }
 

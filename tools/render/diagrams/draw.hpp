@@ -22,9 +22,10 @@ namespace orrery::diagrams {
 [[nodiscard]] Scene first_scene(const View& view, const Recording& recording, const ViewOptions& options,
                                 const Presentation& presentation);
 
-/// The entries of `show` that match no event of the run, each with the reason and the names that would.
+/// The entries of `show` that the diagram would not draw, each with the reason.
 [[nodiscard]] std::map<std::string, std::string> unmatched_entries(const View& view, const Recording& recording,
-                                                                   const ViewOptions& options,
+                                                                   ViewOptions options,
+                                                                   const Presentation& presentation,
                                                                    const std::set<std::string>& entries);
 
 /// Two runs to the same scale: on one page if they are legible there, or else one after the other. If `b` has a `show`

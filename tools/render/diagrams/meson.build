@@ -47,6 +47,7 @@ diagrams_sources = files(
   'scene/asked.cpp',
   'scene/cluster_marks.cpp',
   'scene/entry_marks.cpp',
+  'scene/failure_marks.cpp',
   'scene/filter.cpp',
   'scene/hidden_fields.cpp',
   'scene/lane_marks.cpp',

@@ -144,7 +144,9 @@ bool can_rename(const TraceFile& trace, const std::string& word) {
     return true;
   const DisplayNames removal{{word, ""}};
   return std::ranges::any_of(trace.records, [&](const TraceRecord& record) {
-    bool occurs = false;
+    const auto* const fact = std::get_if<FactObserved>(&record.what);
+    bool occurs = fact != nullptr && header.ring && fact->type == header.ring->shown &&
+                  fact->body.text().contains(fmt::format(":\"{}\"", word));
     each_shown_text(record,
                     [&](const std::string& text) { occurs = occurs || with_display_names(text, removal) != text; });
     return occurs;

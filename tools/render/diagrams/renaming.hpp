@@ -28,7 +28,7 @@ using DisplayNames = std::map<std::string, std::string, std::less<>>;
 /// name is a word of its own.
 void separate_number(std::string& label, const std::string& node, const DisplayNames& names);
 
-/// Whether `word` is a node, role or message type of the trace, or occurs in a text that rename_in() changes.
+/// Whether `word` is a node, role, message type, or point or key of a ring, or occurs in a text of the trace.
 [[nodiscard]] bool can_rename(const TraceFile& trace, const std::string& word);
 
 /// For exports: renames nodes, roles, message types and the words of all texts. In JSON bodies only nodes are renamed,

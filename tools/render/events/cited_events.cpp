@@ -71,7 +71,7 @@ class CitationFinder {
     const bool has_packets = traffic::has_packets(graph_.recording->trace.header);
     for (const std::size_t node : cites_.nodes) {
       cite_last_role(node);
-      if (has_only_nodes && !has_packets) cite_last_state(node);
+      if (has_only_nodes && !has_packets) cite_last_change(node);
     }
     if (cites_.events.empty() && has_packets) cite_last_report();
     cite_unsynced_records();
@@ -239,9 +239,19 @@ class CitationFinder {
     if (has_won || (!roles.empty() && key_of_.contains(roles[0]))) cite(roles[0]);
   }
 
-  void cite_last_state(std::size_t node) {
-    for (Index event = violation_; event-- > 0;)
-      if (graph_.events[event].node == node && is_telling_state(graph_, event)) return cite(event);
+  /// A violation of liveness is about a change that never came, so it cites the first message after the last one.
+  void cite_last_change(std::size_t node) {
+    Index change = violation_;
+    while (change-- > 0)
+      if (graph_.events[change].node == node && is_telling_state(graph_, change)) break;
+    if (change == none) return;
+    for (Index step = graph_.events[change].step + 1;
+         graph_.events[violation_].node == none && step < graph_.steps.size(); ++step)
+      if (const Index message = graph_.steps[step].trigger;
+          graph_.is(message, Event::Kind::message) && graph_.flight(message).to == node)
+        return cite(message);
+    const bool is_of_role = graph_.is(change - 1, Event::Kind::role) && is_key(change - 1);
+    if (!is_of_role) cite(change);
   }
 
   /// What a program last reported before it failed.

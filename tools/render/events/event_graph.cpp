@@ -250,6 +250,32 @@ bool EventGraph::declares_fact(Index event) const {
   return std::ranges::any_of(steps[events[event].step].effects, [&](Index each) { return is_declared_fact(each); });
 }
 
+/// If another node answered in the end, that request takes the place of the first, whose receiver would seem to have
+/// answered.
+EventSet requests_of(const EventGraph& graph, Index invoke) {
+  const auto is_request = [&](Index event) {
+    const auto verb = [](const std::string& label) { return label.substr(0, label.find(' ')); };
+    return graph.is(event, Event::Kind::message) &&
+           verb(graph.flight(event).label) == verb(graph.operation(invoke).label);
+  };
+  EventSet first;
+  for (const Index effect : graph.steps[graph.events[invoke].handler].effects)
+    if (is_request(effect)) first.insert(effect);
+  const Index result = graph.events[invoke].result;
+  const Index reply = result == none ? none : graph.cause(result);
+  const Index answered = reply == none ? none : graph.events[reply].request;
+  const auto has_same_receiver = [&](Index event) { return graph.flight(event).to == graph.flight(answered).to; };
+  return is_request(answered) && std::ranges::none_of(first, has_same_receiver) ? EventSet{answered} : first;
+}
+
+Index reply_with(const EventGraph& graph, Index result) {
+  const Index reply = graph.is(result, Event::Kind::result) ? graph.cause(result) : none;
+  const Index request = reply == none ? none : graph.events[reply].request;
+  if (request == none) return none;
+  const EventSet requests = requests_of(graph, graph.events[result].invoke);
+  return requests.size() == 1 && graph.flight(*requests.begin()).label == graph.flight(request).label ? reply : none;
+}
+
 EventGraph graph_of(const Recording& recording, bool with_unlabeled_facts) {
   return GraphBuilder(recording, with_unlabeled_facts).build();
 }

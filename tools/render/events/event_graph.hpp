@@ -80,6 +80,12 @@ struct EventGraph {
   }
 };
 
+/// The messages that ask for an operation, and have its verb.
+[[nodiscard]] EventSet requests_of(const EventGraph& graph, Index invoke);
+
+/// The reply to an operation's only request, which says the same as its result. None for any other event.
+[[nodiscard]] Index reply_with(const EventGraph& graph, Index result);
+
 /// O(records * log records). REQUIRES: the recording outlives the graph.
 [[nodiscard]] EventGraph graph_of(const Recording& recording, bool with_unlabeled_facts = false);
 

@@ -194,59 +194,61 @@ bool meets_conditions(const EventGraph& graph, Index event, const PatternTerm& t
          std::ranges::all_of(term.values, [&](const std::string& value) { return has_value(graph, event, value); });
 }
 
-/// Case and underscores do not matter. With `is_whole` false, "granted" also matches `LockGranted`.
+/// How a name may differ: not at all, in case and underscores, or as "granted" does from `LockGranted`.
+enum class Spelling : std::uint8_t { exact, any_case, one_word };
+
 class NameMatcher {
  public:
-  NameMatcher(const sim::MessagePattern& pattern, bool is_whole)
-      : wanted_(letters_of(pattern.type.text)), is_prefix_(pattern.prefix), is_whole_(is_whole) {}
+  NameMatcher(const sim::MessagePattern& pattern, Spelling spelling)
+      : spelling_(spelling), wanted_(letters_of(pattern.type.text)), is_prefix_(pattern.prefix) {}
 
   [[nodiscard]] bool matches(const EventGraph& graph, Index event) {
     if (wanted_.empty()) return true;
     const bool has_type =
         graph.is(event, Event::Kind::message) || std::holds_alternative<FactObserved>(graph.record(event).what);
-    return (is_whole_ || has_type) &&
+    return (spelling_ != Spelling::one_word || has_type) &&
            std::ranges::any_of(names_of(graph, event), [&](const std::string& name) { return matches(name); });
   }
 
  private:
-  [[nodiscard]] static std::string letters_of(const std::string& name) {
-    return sim::replaced(name_in_words(name), " ", "");
+  [[nodiscard]] std::string letters_of(const std::string& name) const {
+    return spelling_ == Spelling::exact ? name : sim::replaced(name_in_words(name), " ", "");
   }
 
   [[nodiscard]] bool matches(const std::string& name) {
     const auto [known, is_new] = results_.try_emplace(name);
-    if (is_new && is_whole_)
+    if (is_new && spelling_ != Spelling::one_word)
       known->second = is_prefix_ ? letters_of(name).starts_with(wanted_) : letters_of(name) == wanted_;
     else if (is_new)
       known->second = sim::has_word(name_in_words(name), wanted_);
     return known->second;
   }
 
+  Spelling spelling_;
   std::string wanted_;
   bool is_prefix_;
-  bool is_whole_;
   std::map<std::string, bool> results_;  // a run has millions of events, but few names
 };
 
 std::vector<Index> events_of_term(const EventGraph& graph, const PatternTerm& term) {
   std::vector<Index> found;
-  const auto collect = [&](bool is_whole, const auto& is_candidate) {
-    NameMatcher name(term.name, is_whole);
+  const auto collect = [&](Spelling spelling, const auto& is_candidate) {
+    NameMatcher name(term.name, spelling);
     for (Index event = 0; event < graph.events.size(); ++event)
       if (is_candidate(event) && name.matches(graph, event) && meets_conditions(graph, event, term))
         found.push_back(event);
     return !found.empty();
   };
   if (term.atom) {
-    collect(true, [&](Index event) { return is_atom(graph, event, *term.atom); });
+    collect(Spelling::any_case, [&](Index event) { return is_atom(graph, event, *term.atom); });
     const auto* const message = std::get_if<sim::MessageAtom>(&*term.atom);
     if (message != nullptr && message->moment != sim::MessageAtom::Moment::sent)
       sort_stably(found, {}, [&](Index event) { return graph.events[event].record; });
     return found;
   }
-  for (const bool is_whole : {true, false})
+  for (const Spelling spelling : {Spelling::exact, Spelling::any_case, Spelling::one_word})
     for (const NamedKind& kind : named_kinds)
-      if (collect(is_whole, [&](Index event) { return is_of_kind(graph, event, kind); })) return found;
+      if (collect(spelling, [&](Index event) { return is_of_kind(graph, event, kind); })) return found;
   // The name of a key means the last ring that has it.
   const std::optional<TraceRing>& ring = graph.recording->trace.header.ring;
   const auto is_key = [&](const FieldValue& key) { return key.contains("name") && key["name"] == term.name.type.text; };
@@ -276,6 +278,17 @@ EventSet EventPattern::matches(const EventGraph& graph) const {
       all.insert(found[i]);
   }
   return all;
+}
+
+std::set<std::string> EventPattern::tested_fields() const {
+  std::set<std::string> pointers;
+  for (const Term& term : terms_)
+    for (const sim::FieldTest& test : term.name.tests) {
+      std::string pointer;
+      for (const sim::Name& field : test.field) pointer += "/" + field.text;
+      pointers.insert(std::move(pointer));
+    }
+  return pointers;
 }
 
 std::string EventPattern::mismatch(const EventGraph& graph) const {

@@ -22,6 +22,8 @@ class EventPattern {
   explicit EventPattern(std::string_view text);
 
   [[nodiscard]] EventSet matches(const EventGraph& graph) const;
+  /// As JSON pointers: "/leader_commit".
+  [[nodiscard]] std::set<std::string> tested_fields() const;
   /// Why one of its terms matches nothing; empty if each matches.
   [[nodiscard]] std::string mismatch(const EventGraph& graph) const;
 
@@ -40,7 +42,7 @@ class EventPattern {
 /// The bare names that match the event, the most general first. A message also has those of the messages in its fields.
 [[nodiscard]] std::vector<std::string> names_of(const EventGraph& graph, Index event);
 
-/// What a kind of event is called in messages. Where several kinds share a name, it means the first in this list.
+/// What a kind of event is called in messages. Where several kinds spell a name alike, it means the first in this list.
 struct NamedKind {
   Event::Kind kind;
   std::string_view heading;

@@ -182,6 +182,7 @@ class Explainer {
     for (const Index message : {key.cause, graph_.is(key.end, Kind::result) ? graph_.cause(key.end) : none})
       if (is_message(message))
         for (const Index each : {message, graph_.events[message].request}) require(each, rank);
+    if (is_message(key.event) && graph_.model().is_client(key.node)) add_outcome(graph_.events[key.event].invoke, rank);
     const bool is_deferred = !is_message(key.cause) || graph_.events[key.event].follows_sync;
     if (!is_deferred || !graph_.is(key.event, Kind::fact) || graph_.model().is_client(key.node)) return;
     for (auto step = graph_.steps.rbegin(); step != graph_.steps.rend(); ++step)
@@ -190,13 +191,23 @@ class Explainer {
         return require(step->trigger, rank);
   }
 
+  /// The last replies to an operation, and its result. `invoke` may be none.
+  void add_outcome(Index invoke, std::size_t rank) {
+    std::size_t room = 3;
+    for (auto event = static_cast<Index>(graph_.events.size()); event-- > invoke && room > 0;)
+      if (graph_.events[event].invoke == invoke && (!is_message(event) || graph_.events[event].request != none)) {
+        require(event, rank);
+        --room;
+      }
+  }
+
   [[nodiscard]] bool is_servers_change(Index event) const {
     return graph_.is(event, Kind::state) && !graph_.model().is_client(graph_.events[event].node) &&
            !text_of(graph_, event).empty();
   }
 
   /// All that the handler of the violation sent, decided and changed, and why. A violation of liveness has no handler,
-  /// and is explained by the states that the nodes stay in, and by how the last operation failed.
+  /// and is explained by the states that nodes without a log stay in, and by how the last operation failed.
   void add_violation(Index violation) {
     const auto is_client = [&](std::size_t node) { return graph_.model().is_client(node); };
     const auto& cites = std::get<ClaimViolated>(graph_.record(violation).what);
@@ -204,13 +215,17 @@ class Explainer {
     const Index step = graph_.events[violation].step;
     if (step != none) {
       add_evidence(key_event_of(graph_, KeyEvent::Kind::cited, violation), 0);
+      if (graph_.is(graph_.cause(violation), Kind::timer)) require(graph_.cause(violation));
       for (const Index effect : graph_.steps[step].effects)
-        if (is_message(effect) || graph_.is_declared_fact(effect) || is_servers_change(effect)) require(effect);
+        if (is_message(effect) || graph_.is_declared_fact(effect) || is_servers_change(effect) ||
+            graph_.is(effect, Kind::result))
+          require(effect);
       return;
     }
     const std::size_t labels_max = limits_.labels + 2 * labels_of_round;  // nothing else explains it
     for (const KeyEvent& key : keys_)
-      if (key.node != none && !key.is_implied) offer({last_state_of(key.node, violation)}, labels_max);
+      if (key.node != none && !key.is_implied && !graph_.recording->trace.header.log)
+        offer({last_state_of(key.node, violation)}, labels_max);
     for (Index event = violation; event-- > 0;)
       if (graph_.is(event, Kind::result) && is_refusal(graph_, event)) {
         if (is_message(graph_.cause(event))) require(graph_.cause(event));
@@ -262,24 +277,6 @@ class Explainer {
 
 Explanations explanations_of(const EventGraph& graph, std::span<const KeyEvent> keys, const ExplanationLimits& limits) {
   return Explainer(graph, keys, limits).run();
-}
-
-/// If another node answered in the end, that request takes the place of the first, whose receiver would seem to have
-/// answered.
-EventSet requests_of(const EventGraph& graph, Index invoke) {
-  const auto is_request = [&](Index event) {
-    const auto verb = [](const std::string& label) { return label.substr(0, label.find(' ')); };
-    return graph.is(event, Event::Kind::message) &&
-           verb(graph.flight(event).label) == verb(graph.operation(invoke).label);
-  };
-  EventSet first;
-  for (const Index effect : graph.steps[graph.events[invoke].handler].effects)
-    if (is_request(effect)) first.insert(effect);
-  const Index result = graph.events[invoke].result;
-  const Index reply = result == none ? none : graph.cause(result);
-  const Index answered = reply == none ? none : graph.events[reply].request;
-  const auto has_same_receiver = [&](Index event) { return graph.flight(event).to == graph.flight(answered).to; };
-  return is_request(answered) && std::ranges::none_of(first, has_same_receiver) ? EventSet{answered} : first;
 }
 
 Index round_number(const EventGraph& graph, Index event) {

@@ -21,9 +21,6 @@ struct ExplanationLimits {
 [[nodiscard]] Explanations explanations_of(const EventGraph& graph, std::span<const KeyEvent> keys,
                                            const ExplanationLimits& limits);
 
-/// The messages that ask for an operation, and have its verb.
-[[nodiscard]] EventSet requests_of(const EventGraph& graph, Index invoke);
-
 /// Equal messages of one broadcast, or equal replies to one, have the same number here, as they share a label.
 [[nodiscard]] Index round_number(const EventGraph& graph, Index event);
 

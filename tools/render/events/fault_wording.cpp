@@ -50,6 +50,13 @@ std::string fault_nodes(const RunModel& model, const std::vector<std::size_t>& n
   return joined(names, separator);
 }
 
+/// "Ping no. 2 to 4" for "Ping#2..4".
+std::string with_ordinals_in_words(std::string_view word) {
+  if (word.ends_with("#1")) return fmt::format("the first {}", word.substr(0, word.size() - 2));
+  if (word.ends_with("..")) return sim::replaced(sim::replaced(std::string(word), "#", " no. "), "..", " and later");
+  return sim::replaced(sim::replaced(std::string(word), "#", " no. "), "..", " to ");
+}
+
 /// "Ping from n1" for "Ping n1->all".
 std::string with_links_in_words(const std::string& operands) {
   std::vector<std::string> words;
@@ -57,10 +64,14 @@ std::string with_links_in_words(const std::string& operands) {
     const std::size_t arrow = word.find("->");
     const bool is_both_ways = word.contains("<->");
     if (arrow == std::string_view::npos) {
-      words.emplace_back(word);
+      words.push_back(word.contains('#') ? with_ordinals_in_words(word) : std::string(word));
       continue;
     }
-    const std::string_view from = word.substr(0, arrow - (is_both_ways ? 1 : 0));
+    std::string from(word.substr(0, arrow - (is_both_ways ? 1 : 0)));
+    if (words.size() > 1 && words.back() == "of") {  // "1 of servers"
+      from = fmt::format("{} of {}", words[words.size() - 2], from);
+      words.resize(words.size() - 2);
+    }
     const std::string_view to = word.substr(arrow + 2);
     if (words.empty()) words.emplace_back("messages");
     if (is_both_ways) words.push_back(fmt::format("between {} and {}", from, to));

@@ -44,6 +44,7 @@ struct KeyEvent {
   std::size_t number = 0;
   std::vector<Index> occurrences{};  ///< of a `shown` one: all its events, `event` first
   std::string caption{};             ///< the author's, which is then also its label and its sentence
+  std::set<std::string> fields{};    ///< those that the entry tests, as JSON pointers
 
   [[nodiscard]] bool is_interval() const { return kind == Kind::shown && end != none; }
 };

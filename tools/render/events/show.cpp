@@ -77,7 +77,11 @@ std::optional<KeyEvent> ShowEntry::key_event(const EventGraph& graph, TimeSpan w
     events = {*std::prev(std::ranges::lower_bound(events, *end)), *end};
   }
   KeyEvent key = shown_event(graph, std::move(events));
-  if (patterns_.size() > 1) say_interval(graph, key);
+  for (const EventPattern& pattern : patterns_) key.fields.merge(pattern.tested_fields());
+  if (patterns_.size() > 1)
+    say_interval(graph, key);
+  else if (const Index reply = reply_with(graph, key.event); reply != none && graph.flight(reply).sent >= window.from)
+    key.at = {graph.flight(reply).sent, graph.flight(reply).record};
   if (!caption_.empty()) key.label = key.sentence = key.caption = caption_;
   return key;
 }
@@ -113,14 +117,28 @@ std::vector<KeyEvent> shown_events(const EventGraph& graph, std::span<const std:
   return keys;
 }
 
-std::vector<KeyEvent> with_entries(std::vector<KeyEvent> keys, const std::vector<KeyEvent>& entries) {
+bool is_network_fault(const FaultPhase& fault) {
+  return !fault.groups.empty() || sim::has_word("drop delay duplicate hold degrade", fault.verb);
+}
+
+std::vector<KeyEvent> with_entries(const EventGraph& graph, std::vector<KeyEvent> keys,
+                                   const std::vector<KeyEvent>& entries) {
   constexpr std::size_t others_max = 6;
   std::erase_if(keys, [&](const KeyEvent& key) {
     using enum KeyEvent::Kind;
     const auto names_it = [&](const KeyEvent& entry) { return !entry.is_interval() && entry.event == key.event; };
     return (key.kind != setup && key.kind != fault && key.kind != violation) || std::ranges::any_of(entries, names_it);
   });
-  for (KeyEvent& key : keys) key.is_cited = false;
+  EventSet named;
+  for (const KeyEvent& entry : entries) named.insert(entry.occurrences.begin(), entry.occurrences.end());
+  for (KeyEvent& key : keys) {
+    key.is_cited = false;
+    const auto is_its_end = [&](Index event) {
+      return graph.is(event, Event::Kind::status) && graph.time(event) == graph.time(key.end) &&
+             sim::contains(std::get<FaultPhase>(graph.record(key.event).what).nodes, graph.events[event].node);
+    };
+    if (key.end != none && std::ranges::any_of(named, is_its_end)) key.end = none;
+  }
   keys = leading_events(std::move(keys), others_max);
   keys.insert(keys.end(), entries.begin(), entries.end());
   sort_stably(keys, {}, &KeyEvent::at);

@@ -40,8 +40,11 @@ class ShowEntry {
 [[nodiscard]] std::vector<KeyEvent> shown_events(const EventGraph& graph, std::span<const std::string> entries,
                                                  TimeSpan window = {0, kNever});
 
-/// Beside the entries, only the initial state, the faults that no entry names and the violation remain of the key
-/// events.
-[[nodiscard]] std::vector<KeyEvent> with_entries(std::vector<KeyEvent> keys, const std::vector<KeyEvent>& entries);
+/// Whether it partitions the network, cuts a link or affects messages.
+[[nodiscard]] bool is_network_fault(const FaultPhase& fault);
+
+/// Beside the entries, only the initial state, the faults that no entry names and the violation remain.
+[[nodiscard]] std::vector<KeyEvent> with_entries(const EventGraph& graph, std::vector<KeyEvent> keys,
+                                                 const std::vector<KeyEvent>& entries);
 
 }  // namespace orrery::diagrams

@@ -122,8 +122,8 @@ void check_entries_match(const Drawing& drawing, const std::vector<Subject>& sub
   if (drawing.second) entries.insert(drawing.second->show.begin(), drawing.second->show.end());
   std::map<std::string, std::string> unmatched;  // by all runs so far
   for (const Subject& each : subjects) {
-    unmatched =
-        diagrams::unmatched_entries(view_for(drawing, each.recording), each.recording, drawing.options, entries);
+    unmatched = diagrams::unmatched_entries(view_for(drawing, each.recording), each.recording, drawing.options,
+                                            drawing.presentation, entries);
     std::erase_if(entries, [&](const std::string& entry) { return !unmatched.contains(entry); });
   }
   for (const auto& [entry, names] : unmatched) {

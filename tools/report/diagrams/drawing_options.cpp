@@ -282,6 +282,8 @@ Drawing drawing_of(const scenario::Scenario* scenario, const DrawingWords& words
     drop_absent_nodes(*scenario, drawing.options.nodes);
     if (const JsonValue* note = scenario::given(*draw, "note")) drawing.options.note = note->text;
   }
+  const JsonValue* origin = scenario == nullptr ? nullptr : scenario->document.root.find("origin");
+  drawing.options.is_minimized = origin != nullptr && origin->find("actions") != nullptr;
   drawing.is_show_required = !words.show.empty();
   if (names_subject(words) && (drawing.is_show_required || !drawing.options.show.empty())) {
     drawing.options.show.clear();

@@ -119,7 +119,7 @@ std::vector<RunSummary::Line> RunSummary::lines() {
   std::erase_if(events, [](const diagrams::KeyEvent& key) { return key.is_implied; });
   std::vector<diagrams::KeyEvent> chosen = events;
   if (const auto entries = diagrams::shown_events(graph, show_); !entries.empty() && entries.size() == show_.size()) {
-    chosen = diagrams::with_entries(std::move(chosen), entries);
+    chosen = diagrams::with_entries(graph, std::move(chosen), entries);
   } else {
     diagrams::keep_causes(chosen, graph);
     chosen = diagrams::leading_events(std::move(chosen), leading_max);

@@ -192,6 +192,60 @@ class Show(unittest.TestCase):
         self.assertIn("VIOLATED", slide.text)
         self.assertTrue(slide.sizes(is_entry=True))
 
+    def test_a_network_fault_has_a_sentence_only_if_an_entry_names_it(self):
+        self.assertNotIn("link", self.slide("quorum.json").text)
+        text = self.slide("quorum.json", show=["cut#1", "new"]).text
+        self.assertEqual(re.findall(r"link between (\w)", text), ["C"])
+
+    def test_a_partition_keeps_its_shape(self):
+        slide = self.slide("minority.json", show=["put x 1", "put x 2"])
+        self.assertIn("partitioned", slide.texts)
+        self.assertNotIn("the network", slide.text)
+
+    def test_a_named_fault_has_no_selector(self):
+        text = self.slide("scenarios/locking/lost-release.json#compares", show=["delay"]).text
+        self.assertIn("delays the first Free from c1", text)
+
+    def test_an_event_is_said_once(self):
+        texts = self.slide("quorum.json").texts
+        self.assertEqual([each for each in texts if "ok" in each or "get x:" in each], ["put x 2: ok", "get x: 2"])
+        self.assertEqual(self.slide("snapshot.json").text.count("restarts"), 1)
+
+    def test_an_idle_node_has_a_lane_only_on_request(self):
+        self.assertNotIn("S3", self.slide("commit-lag.json", show=["write"]).texts)
+        self.assertIn("S3", self.slide("commit-lag.json", "--nodes", "S1,S3,Client", show=["write"]).texts)
+
+    def test_a_label_has_the_field_that_its_entry_tests(self):
+        texts = self.slide("commit-lag.json").texts
+        for label in ("heartbeat T1 (leader commit 2)", "commit 2", "AppendEntries T1 [2:put x 1]"):
+            self.assertIn(label, texts)
+
+    def test_a_reply_belongs_to_the_entry_of_its_result(self):
+        steps = self.slides("commit-lag.json", "--build", "all")
+        self.assertEqual([("put x 1: ok" in each.texts, "The client is answered" in each.text) for each in steps],
+                         [(False, False)] * 3 + [(True, True)] * 2)
+
+    def test_the_exact_spelling_wins(self):
+        self.assertEqual(self.slide("quorum.json", show=["Read#7..9"]).count("arrow"), 3)
+        self.assertIn("get x", self.slide("quorum.json", show=["read"]).texts)
+
+    def test_an_entry_that_is_not_drawn_is_an_error(self):
+        for setting, reason in (('hide=["AppendEntries"]', "not drawn"), ('nodes=["S1","S2"]', "not drawn"),
+                                ("from=510ms", "outside the time")):
+            with self.subTest(setting=setting):
+                self.assertIn(reason, self.orrery("draw", CASES / "commit-lag.json", "--set", "draw." + setting, "-o",
+                                                  self.directory / "d.svg", statuses=(2,)))
+
+    def test_a_view_of_part_of_a_run_has_every_entry(self):
+        self.slides("scenarios/raft/happy-election.json", "--view", "history")
+        self.assertIn("returns", self.slides("scenarios/raft/leader-crash.json", "--view", "history")[0].text)
+
+    def test_a_point_of_a_ring_can_be_renamed(self):
+        output = self.orrery("draw", "tests/data/scenarios/views/ring-leave.json", "--set", 'draw.rename={"A0":"Oslo"}',
+                             "-o", self.directory / "d.svg")
+        self.assertNotIn("warning", output)
+        self.assertIn("Oslo", Slide(self.directory / "d.svg").texts)
+
     def test_a_lease_has_its_renewals(self):
         slide = self.slide("watchdog.json")
         self.assertEqual((slide.count("arrow"), "extend job" in slide.texts), (10, True))

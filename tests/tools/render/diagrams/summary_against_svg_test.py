@@ -81,7 +81,10 @@ class SummaryAgainstSvg(unittest.TestCase):
             subject = [target, *options] if " (1) " in report else ["t.jsonl"]
             self.orrery(directory, "draw", *subject, "--view", "sequence", "-o", "d.svg")
             pages = sorted(directory.glob("d-*.svg")) or [directory / "d.svg"]
-            return summary_lines(report), Diagram(pages, directory / "t.jsonl")
+            lines = summary_lines(report)
+            if subject != ["t.jsonl"]:  # with `show`, only the summary has a sentence for each fault of the network
+                lines = [line for line in lines if not re.search("the network|the link|isolated", line[1])]
+            return lines, Diagram(pages, directory / "t.jsonl")
 
     def test_a_missing_line_is_noticed(self):
         lines, diagram = self.run_and_draw(TESTS / "data/diagrams/cases/late-vote.json")

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/render/diagrams/scene/hidden_fields.hpp"
 #include "tools/render/diagrams/scene/lane_marks.hpp"
 #include "tools/render/events/wording.hpp"
 
@@ -71,8 +72,16 @@ std::vector<std::vector<Index>> entry_rounds(const LanePanel& panel, const ViewI
   return rounds;
 }
 
-/// The view's own arrow or point for the event, or else a new one.
+/// The view's own arrow or point for the event, or else a new one. In rows, a reply also stands for its result.
 Mark& mark_for_entry(LanePanel& panel, const EventGraph& graph, Index event) {
+  if (const Index reply = reply_with(graph, event);
+      reply != none && !panel.axis && nodes_without_lane(panel, graph, reply).empty()) {
+    Mark& mark = mark_for_entry(panel, graph, reply);
+    if (std::ranges::count(mark.records, graph.events[event].record) > 0) return mark;
+    mark.text = text_of(graph, event);
+    mark.records.push_back(graph.events[event].record);
+    return mark;
+  }
   const auto is_own = [&](const Mark& mark) {
     return !mark.records.empty() && mark.records.front() == graph.events[event].origin;
   };
@@ -92,7 +101,9 @@ Mark& mark_for_entry(LanePanel& panel, const EventGraph& graph, Index event) {
 }
 
 /// In rows, an operation also has its reply and its result, and a fact has the message on whose arrival it happened.
-std::vector<Index> companions_of(const EventGraph& graph, const KeyEvent& key, Index event) {
+/// What another entry names belongs to that entry.
+std::vector<Index> companions_of(const ViewInput& input, const KeyEvent& key, Index event) {
+  const EventGraph& graph = input.graph;
   const Index invoke = graph.is(event, Event::Kind::invoke) ? event : graph.events[event].invoke;
   const Index result = graph.is(key.event, Event::Kind::invoke) && invoke != none ? graph.events[invoke].result : none;
   std::vector<Index> events;
@@ -101,13 +112,20 @@ std::vector<Index> companions_of(const EventGraph& graph, const KeyEvent& key, I
       graph.is(event, Event::Kind::result) || std::holds_alternative<FactObserved>(graph.record(event).what);
   const Index cause = result != none ? graph.cause(result) : is_outcome ? graph.cause(event) : none;
   if (graph.is(cause, Event::Kind::message) && !key.is_interval()) events.push_back(cause);
+  const auto is_named = [&](Index each) {
+    return std::ranges::any_of(input.key_events, [&](const KeyEvent& other) {
+      return other.number > 0 && std::ranges::count(other.occurrences, each) > 0;
+    });
+  };
+  if (is_named(result) || reply_with(graph, event) != none) return {};
+  std::erase_if(events, is_named);
   return events;
 }
 
 /// A section begins with what its first event brings along, unless another key event comes in between.
 Instant start_of_section(const ViewInput& input, const KeyEvent& key) {
   const EventGraph& graph = input.graph;
-  std::vector<Index> events = companions_of(graph, key, key.event);
+  std::vector<Index> events = companions_of(input, key, key.event);
   if (const Index step = graph.events[key.event].step; step != none)
     std::ranges::copy_if(graph.steps[step].effects, std::back_inserter(events),
                          [&](Index effect) { return graph.is(effect, Event::Kind::role); });
@@ -176,7 +194,7 @@ void add_entry_marks(LanePanel& panel, const ViewInput& input, const KeyEvent& k
     const bool is_new = labels.insert(text_of(graph, rounds[round].front())).second && labels.size() <= labels_on_axis;
     const std::size_t detail = round < (panel.axis ? 1 : rows_required) ? required : round;
     for (const Index event : rounds[round]) {
-      for (const Index other : panel.axis || is_filter ? std::vector<Index>() : companions_of(graph, key, event))
+      for (const Index other : panel.axis || is_filter ? std::vector<Index>() : companions_of(input, key, event))
         if (input.window.contains(graph.time(other)) && nodes_without_lane(panel, graph, other).empty()) {
           Mark& companion = mark_for_entry(panel, graph, other);
           companion.detail = std::min(companion.detail, detail);
@@ -188,6 +206,8 @@ void add_entry_marks(LanePanel& panel, const ViewInput& input, const KeyEvent& k
         mark.records.push_back(graph.events[graph.events[event].invoke].record);
       mark.detail = std::min(mark.detail, detail);
       mark.is_highlighted |= key.is_cited;
+      if (const std::string fields = tested_fields(graph, event, key.fields); !mark.text.contains(fields))
+        mark.text += " (" + fields + ")";
       if (mark.is_numbered || (mark.entry > 0 && !has_number)) continue;  // it is also that of an earlier entry
       mark.entry = key.number;
       if (panel.axis && !is_new) mark.text.clear();

@@ -160,6 +160,18 @@ std::string sync_text(const EventGraph& graph, Index message, const EventSet& ci
   return is_early ? "without fsync" : "";
 }
 
+/// "attempt 3" for a request that its client keeps sending. A second one mostly follows a redirection.
+std::string attempt_text(const EventGraph& graph, Index message) {
+  const Event& own = graph.events[message];
+  if (own.invoke == none || own.request != none || graph.events[own.invoke].node != own.node) return {};
+  std::set<Index> steps;
+  for (Index event = own.invoke; event <= message; ++event)
+    if (graph.is(event, Event::Kind::message) && graph.events[event].node == own.node &&
+        graph.flight(event).label == graph.flight(message).label)
+      steps.insert(graph.events[event].step);
+  return steps.size() > 2 ? fmt::format("attempt {}", steps.size()) : "";
+}
+
 /// Whether the event is a request that is labeled as its operation, or the reply to one. Its other fields are the
 /// client's bookkeeping.
 bool restates_operation(const EventGraph& graph, Index event) {
@@ -168,12 +180,15 @@ bool restates_operation(const EventGraph& graph, Index event) {
          graph.flight(own.request == none ? event : own.request).label == graph.operation(own.invoke).label;
 }
 
-/// The types of the cited events, and of the round that led to the last of them. If a client noticed the
-/// violation, what servers send each other belongs to a lower layer.
+/// The types of the cited events, of what the violation's handler sent, and of the round that led to it. If a client
+/// noticed the violation, what servers send each other belongs to a lower layer.
 std::set<std::string_view> types_close_to(const EventGraph& graph, const EventSet& cited) {
   EventSet close = cited;
   if (!cited.empty()) close.merge(causes_of(graph, *cited.rbegin(), round_hops));
-  for (const Index event : cited) close.merge(causes_of(graph, event, 1));
+  for (const Index event : cited) {
+    close.merge(causes_of(graph, event, 1));
+    if (graph.is(event, Event::Kind::violation)) close.merge(effects_of(graph, graph.events[event].step, 1));
+  }
   std::set<std::string_view> types;
   const RunModel& model = graph.model();
   const Index last_node = cited.empty() ? none : graph.events[*cited.rbegin()].node;
@@ -201,6 +216,27 @@ EventSet time_limits_of(const EventGraph& graph, Index node) {
       requests.insert(event);
   }
   return requests;
+}
+
+std::string tested_fields(const EventGraph& graph, Index event, const std::set<std::string>& fields) {
+  const JsonText* const text = payload_of(graph, event).second;
+  if (text == nullptr || fields.empty()) return {};
+  const nlohmann::ordered_json body = text->parse();
+  const std::string label = text_of(graph, event);
+  std::vector<std::string> parts;
+  for (const std::string& pointer : fields) {
+    const nlohmann::ordered_json::json_pointer path(pointer);
+    if (!body.contains(path)) continue;
+    const nlohmann::ordered_json& value = body.at(path);
+    const BodyField field{name_in_words(path.back()),
+                          value.is_array() ? std::to_string(value.size()) : compact_json(value)};
+    // A number within a list of entries is the same only by chance.
+    const bool is_shown =
+        value.is_array() ? label.contains('[')
+                         : field.value.empty() || is_evident(graph, event, label.substr(0, label.find('[')), field);
+    if (!is_shown) parts.push_back(field.name + " " + field.value);
+  }
+  return joined(parts);
 }
 
 std::map<Index, std::string> hidden_fields(const EventGraph& graph, const EventSet& shown, const EventSet& cited) {
@@ -239,7 +275,8 @@ std::map<Index, std::string> hidden_fields(const EventGraph& graph, const EventS
         if (names.contains(name) && !has_word(label, part) && !has_word(label, fmt::format("({})", value)))
           parts.push_back(part);
       }
-      if (graph.is(event, Event::Kind::message)) parts.push_back(sync_text(graph, event, cited));
+      if (graph.is(event, Event::Kind::message))
+        parts.insert(parts.end(), {attempt_text(graph, event), sync_text(graph, event, cited)});
       std::erase(parts, "");
       if (!parts.empty()) texts[event] = joined(parts);
     }

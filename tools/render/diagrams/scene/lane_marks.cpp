@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 
 #include "tools/render/diagrams/scene/entry_marks.hpp"
+#include "tools/render/events/show.hpp"
 #include "tools/render/events/text.hpp"
 #include "tools/render/events/wording.hpp"
 
@@ -117,6 +119,26 @@ void name_ongoing_fault(LanePanel& panel, const Recording& run, const FaultSpan&
        none,
        {panel.window.from, 0},
        Symbol::diamond});
+}
+
+/// Whether the fault is one of the network that no entry of `show` names.
+bool is_beside_the_point(const ViewInput& input, const FaultSpan& fault) {
+  const auto is_named = [&](const KeyEvent& key) {
+    return std::ranges::any_of(key.occurrences,
+                               [&](Index event) { return input.graph.events[event].record == fault.record; });
+  };
+  return input.has_entries && is_network_fault(std::get<FaultPhase>(input.run.trace.records[fault.record].what)) &&
+         std::ranges::none_of(input.key_events, is_named);
+}
+
+/// A partition needs no sentence, because the legend explains its shape. Other faults of the network have no shape.
+void add_partition_shape(LanePanel& panel, const Recording& run, const FaultSpan& fault) {
+  const auto& phase = std::get<FaultPhase>(run.trace.records[fault.record].what);
+  if (phase.groups.empty() || phase.verb == "cut") return;
+  const std::size_t first = panel.spans.size();
+  add_fault_spans(panel, run, fault);
+  for (SpanMark& span : std::span(panel.spans).subspan(first))
+    if (span.form == SpanMark::Form::tint) span.mark.legend = "partitioned";
 }
 
 /// A mark that stands for several events has words only for the first. That is enough for a decision or an operation,
@@ -265,12 +287,15 @@ Scene lane_scene(const ViewInput& input, LanePanel panel) {
 
 Scene lane_scene(const ViewInput& input, LanePanel panel, const std::vector<KeyEvent>& key_events) {
   add_entry_lanes(panel, input);
-  if (input.filter.faults())
-    for (const FaultSpan& fault : input.model.fault_spans)
-      if (panel.window.meets(fault)) {
-        add_fault_spans(panel, input.run, fault);
-        name_ongoing_fault(panel, input.run, fault);
-      }
+  for (const FaultSpan& fault : input.model.fault_spans) {
+    if (!input.filter.faults() || !panel.window.meets(fault)) continue;
+    if (is_beside_the_point(input, fault)) {
+      add_partition_shape(panel, input.run, fault);
+    } else {
+      add_fault_spans(panel, input.run, fault);
+      name_ongoing_fault(panel, input.run, fault);
+    }
+  }
   add_key_events(panel, input, key_events);
   std::stable_partition(panel.points.begin(), panel.points.end(),
                         [](const PointMark& point) { return point.symbol != Symbol::stop; });  // on top

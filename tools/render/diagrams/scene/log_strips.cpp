@@ -12,7 +12,8 @@
 namespace orrery::diagrams {
 namespace {
 
-/// Whether the scenario sets up logs, or a numbered event loses entries or is one server's refusal of another.
+/// Whether the scenario sets up logs, a violation of liveness cites a message, or a numbered event loses entries or is
+/// one server's refusal of another.
 bool is_about_logs(const ViewInput& input) {
   const EventGraph& graph = input.graph;
   const auto is_reason = [&](Index event) {
@@ -21,7 +22,7 @@ bool is_about_logs(const ViewInput& input) {
     return graph.is(event, Event::Kind::log_loss) || (is_among_servers && is_refusal(graph, event));
   };
   return std::ranges::any_of(input.key_events, [&](const KeyEvent& key) {
-    if (key.kind == KeyEvent::Kind::setup) return true;
+    if (key.kind == KeyEvent::Kind::setup || input.had_no_effect(key)) return true;
     const Index step = key.number == 0 ? none : graph.events[key.event].step;
     return step != none && std::ranges::any_of(graph.steps[step].effects, is_reason);
   });
@@ -42,7 +43,7 @@ void add_log_strips(LanePanel& panel, const ViewInput& input) {
   }
   for (const KeyEvent& key : input.key_events) {
     if (key.event != none && !key.is_implied) drawn.emplace(input.graph.record(key.event).event, key.node);
-    if (key.number > 0 && key.kind != KeyEvent::Kind::fault && input.graph.is(key.event, Event::Kind::fact))
+    if ((key.number > 0 && input.graph.is(key.event, Event::Kind::fact)) || input.had_no_effect(key))
       comparisons.insert(key.at.record);
   }
   const bool has_setup = std::ranges::count(input.key_events, KeyEvent::Kind::setup, &KeyEvent::kind) > 0;

@@ -61,6 +61,7 @@ struct ViewOptions {
   std::string note{};                    // the author's sentence below the title
   std::size_t entries_revealed = none;   // in a build, entries with higher numbers keep their space but are not drawn
   bool is_view_automatic = false;        // nobody named the view, so it should show all key events
+  bool is_minimized = false;             // the scenario is a minimized failure
   bool is_view_extra = false;            // nobody asked for the view; it is offered beside another one
 
   /// Whether the view refuses a run that lacks its subject, instead of drawing what little there is.

@@ -106,7 +106,12 @@ ViewInput::ViewInput(const Recording& recording, const ViewOptions& asked)
   if (!has_entries && window.from > 0 && !model.violations.empty()) add_lasting_faults(key_events, graph, window);
   std::erase_if(key_events, [&](const KeyEvent& key) { return !is_selected(*this, key); });
   if (has_entries) {
-    key_events = with_entries(std::move(key_events), entries);
+    std::erase_if(key_events, [&](const KeyEvent& key) {
+      return key.kind == KeyEvent::Kind::fault &&
+             is_network_fault(std::get<FaultPhase>(graph.record(key.event).what)) &&
+             std::ranges::count(entries, key.event, &KeyEvent::event) == 0;
+    });
+    key_events = with_entries(graph, std::move(key_events), entries);
   } else {
     keep_causes(key_events, graph);
     key_events_omitted = keep_leading(key_events, budget.key_events);
@@ -139,6 +144,13 @@ bool ViewInput::allows(Index event) const {
     default:
       return filter.facts();
   }
+}
+
+bool ViewInput::had_no_effect(const KeyEvent& key) const {
+  const Index handler = key.kind == KeyEvent::Kind::cited ? graph.events[key.event].handler : none;
+  return handler != none && graph.is(key.event, Event::Kind::message) && !model.violations.front().node &&
+         std::ranges::all_of(graph.steps[handler].effects,
+                             [&](Index effect) { return graph.is(effect, Event::Kind::message); });
 }
 
 Mark ViewInput::entry_mark(const KeyEvent& key) const {

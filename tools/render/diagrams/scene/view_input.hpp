@@ -33,6 +33,8 @@ struct ViewInput {
 
   /// Whether `nodes` and `only` allow the event.
   [[nodiscard]] bool allows(Index event) const;
+  /// Whether the key event is a message that a violation of liveness cites, and that left its receiver as it was.
+  [[nodiscard]] bool had_no_effect(const KeyEvent& key) const;
   /// A key event as a numbered sentence.
   [[nodiscard]] Mark entry_mark(const KeyEvent& key) const;
   [[nodiscard]] const std::string& name(std::size_t node) const { return model.nodes[node].name; }

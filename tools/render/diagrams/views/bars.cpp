@@ -104,9 +104,13 @@ TimeSpan limited_window(const ViewInput& input, std::vector<TraceTime> times, st
   const std::size_t before = input.model.violations.empty() ? count / 3 : count - count / 6;
   const std::size_t first = std::min(trouble - std::min(trouble, before), times.size() - count);
   TraceTime from = times[first];
-  for (const KeyEvent& key : input.key_events)
-    if (key.is_cited) from = std::min(from, key.at.time);
-  return {from, first + count < times.size() ? times[first + count] : all.to};
+  TraceTime to = first + count < times.size() ? times[first + count] : all.to;
+  for (const KeyEvent& key : input.key_events) {
+    const bool is_entry = input.has_entries && key.number > 0;
+    if (key.is_cited || is_entry) from = std::min(from, key.at.time);
+    if (is_entry) to = std::max(to, input.graph.time(key.event));
+  }
+  return {from, to};
 }
 
 std::vector<TraceTime> times_of_changes(const std::vector<Interval>& intervals) {

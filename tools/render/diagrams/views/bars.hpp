@@ -19,7 +19,7 @@ inline constexpr std::size_t distribution_min = 100;
 [[nodiscard]] TimeSpan focused_window(const ViewInput& input, std::vector<TraceTime> times);
 
 /// A part of the window with at most `count` of these times, around the first violation or else the first fault. The
-/// ends that the options set stay.
+/// ends that the options set stay, and it includes the entries of `show`.
 [[nodiscard]] TimeSpan limited_window(const ViewInput& input, std::vector<TraceTime> times, std::size_t count);
 
 /// When these intervals begin and end.

@@ -157,7 +157,7 @@ std::vector<Scene> membership_scenes(const ViewInput& input) {
     return rows > rows_max;
   };
   std::vector<std::string> omitted;
-  if (is_crowded() && input.options.nodes.empty())
+  if ((is_crowded() || input.has_entries) && input.options.nodes.empty())
     if (const std::size_t count = keep_affected_members(members, rows_max); count > 0)
       omitted.push_back(counted(count, "other node"));
   const bool is_shared = is_crowded();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "tools/render/diagrams/scene/failure_marks.hpp"
 #include "tools/render/diagrams/scene/hidden_fields.hpp"
 #include "tools/render/diagrams/scene/lane_marks.hpp"
 #include "tools/render/diagrams/scene/log_strips.hpp"
@@ -24,7 +25,7 @@ class SequenceRows {
     if (input.has_entries) add_role_changes();
     for (const KeyEvent& key : input.key_events)
       if (key.is_cited && key.occurrences.empty() && key.node != none && input.model.is_client(key.node))
-        for (const Index request : time_limits_of(graph_, key.node)) details_.emplace(request, 1);
+        for (const Index request : time_limits_of(graph_, key.node)) details_[request] = required;
     std::erase_if(details_, [&](const auto& each) { return !input.window.contains(graph_.time(each.first)); });
   }
 
@@ -61,10 +62,10 @@ class SequenceRows {
     const bool is_lost = graph_.is(key.event, Kind::message) && graph_.flight(key.event).fate == Fate::lost;
     if (!is_lost) labels_[key.event] = key.label;
     if (key.end == none) return;
-    // Between entries, only the end of a fault that shows on the lanes is worth a row.
+    // Between entries, only the end of a crash or a pause is worth a row.
     const auto* const fault = std::get_if<FaultPhase>(&graph_.record(key.end).what);
-    const bool is_visible = fault == nullptr || changes_status(*fault) || !fault->groups.empty();
-    if (!input_.has_entries || (is_visible && key.end < last_entry())) details_[key.end] = required;
+    if (!input_.has_entries || ((fault == nullptr || changes_status(*fault)) && key.end < last_entry()))
+      details_[key.end] = required;
   }
 
   /// The invocation needs no label if it sends a request with the same, or if its success is the next key event anyway.
@@ -82,16 +83,20 @@ class SequenceRows {
     };
     const bool has_result = key.end != none && std::ranges::none_of(input_.key_events, is_beside_result);
     if (has_result) details_[key.end] = required;
-    if (has_result && !is_refusal(graph_, key.end) && key.repeats.empty() &&
+    if (has_result && !is_refusal(graph_, key.end) && key.repeats.empty() && !input_.explanations.contains(key.end) &&
         std::ranges::none_of(input_.key_events, is_meanwhile)) {
       absorbed_[key.end] = key.event;
       return;
     }
-    details_[key.event] = required;
     const EventSet requests = requests_of(graph_, key.event);
     const auto is_its_loss = [&](const KeyEvent& other) { return requests.contains(other.event); };
     const bool has_label =
         std::ranges::none_of(requests, is_drawn) || std::ranges::any_of(input_.key_events, is_its_loss);
+    if (!has_label && key.number > 0) {
+      absorbed_[*std::ranges::find_if(requests, is_drawn)] = key.event;
+      return;
+    }
+    details_[key.event] = required;
     labels_[key.event] = has_label ? key.label : "";
   }
 
@@ -124,11 +129,11 @@ class SequenceRows {
     }
   }
 
-  /// In a small cluster, a reader counts the servers to see what a majority is.
+  /// In a small cluster, a reader counts the servers to see what a majority is. An author can list them in `nodes`.
   [[nodiscard]] bool is_counted(std::size_t node) const {
     constexpr std::ptrdiff_t servers_max = 6;
     const auto is_server = [&](std::size_t each) { return input_.model.nodes[each].kind == "server"; };
-    return is_server(node) && std::ranges::count_if(input_.nodes, is_server) <= servers_max;
+    return !input_.has_entries && is_server(node) && std::ranges::count_if(input_.nodes, is_server) <= servers_max;
   }
 
   [[nodiscard]] std::vector<std::size_t> nodes() const {
@@ -149,13 +154,14 @@ class SequenceRows {
       }
     }
     std::vector<std::size_t> shown = input_.nodes;
-    if (used.size() > 1 || !used.contains(none))
-      std::erase_if(shown,
-                    [&](std::size_t node) { return !used.empty() && !used.contains(node) && !is_counted(node); });
     constexpr std::size_t rows_of_slide = 7;
+    used.erase(none);
+    const auto is_idle = [&](std::size_t node) { return !used.empty() && !used.contains(node); };
+    if (input_.options.nodes.empty())
+      std::erase_if(shown, [&](std::size_t node) { return is_idle(node) && !is_counted(node); });
     if (input_.options.direction == Direction::right && input_.options.size == PageSize::slide &&
         shown.size() > rows_of_slide)
-      std::erase_if(shown, [&](std::size_t node) { return !used.empty() && !used.contains(node); });
+      std::erase_if(shown, is_idle);
     return shown;
   }
 
@@ -215,7 +221,7 @@ class SequenceRows {
   const EventGraph& graph_;
   Explanations details_;                                         // as Mark::detail
   std::map<Index, std::string> labels_;                          // in place of the event's own
-  std::map<Index, Index> absorbed_;                              // results that also stand for their invocations
+  std::map<Index, Index> absorbed_;                              // results and requests that stand for invocations
   std::map<std::pair<Index, std::string>, std::size_t> halves_;  // positions among the points, by round and label
   LanePanel panel_;
 };
@@ -228,6 +234,7 @@ std::vector<Scene> sequence_scenes(const ViewInput& input) {
   for (ArrowMark& arrow : panel.arrows)
     arrow.is_late = arrow.fate == Fate::delivered && arrow.ended.time - arrow.sent.time > late;
   add_log_strips(panel, input);
+  if (!input.has_entries) number_violating_event(panel, input);
   const std::size_t sent = input.model.flights.size() + input.model.messages_dropped.value_or(0);
   if (panel.arrows.size() < sent) {
     scene.footer.front() += kSeparator + "from a run of " + counted(sent, "message");
