@@ -28,7 +28,7 @@ EXAMPLES = {
     "shrink": (f"{FAILING} -o small.json; cat small.json", '"steps"'),
     "recheck": ("small.json; echo status $?", "status 1"),
     "pack": (f"{BINARIES} -o run.pack", "wrote run.pack"),
-    "why": (f"{FAILING} -o why.html; cat why.html", "decisive event"),
+    "why": (f"{FAILING} -o why.html; cat why.html", "How often reruns fail"),
     "list": ("systems", "raft-lab"),
     "describe": ("raft", "election_timeout"),
     "play": ("leader-crash -o page.html && cat page.html", 'id="run"'),

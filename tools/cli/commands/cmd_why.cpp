@@ -1,4 +1,4 @@
-// orrery why: finds the event that made a failure inevitable, by rerunning from points of the run with new random
+// orrery why: measures where a failure becomes likely, by rerunning from points of the run with new random
 // choices.
 #include <chrono>
 #include <memory>
@@ -199,7 +199,7 @@ int why_command(Console& console, const WhyOptions& options) {
 
 Action add_why(Program& program) {
   const auto options = std::make_shared<WhyOptions>();
-  Arguments command = program.command("why", "find the decisive event of a failing run",
+  Arguments command = program.command("why", "measure how often reruns fail from each point of a run",
                                       "  orrery why 'scenarios/raft/figure-8.json#by-count' -o why.html\n"
                                       "  orrery why scenarios/raft/chaos.json --mutant raft.commit_old_term");
   command.list("TARGET", options->selection.targets, "one scenario: FILE, FILE#variant or - for standard input");

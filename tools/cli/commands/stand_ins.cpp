@@ -124,7 +124,7 @@ Action stand_in_command(Program& program, const char* component, const char* nam
                           "replay a run of unmodified binaries, and open a shell inside a node");
 }
 [[gnu::weak]] Action add_why(Program& program) {
-  return stand_in_command(program, "diagrams", "why", "find the decisive event of a failing run");
+  return stand_in_command(program, "diagrams", "why", "measure how often reruns fail from each point of a run");
 }
 
 [[gnu::weak]] std::vector<const System*> programs_systems() {

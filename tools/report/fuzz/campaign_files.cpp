@@ -57,7 +57,8 @@ void CampaignFiles::on_saved(const SavedFailure& saved) {
   if (!campaign::can_be_repeated(saved.group)) return;
   keep_log(saved);
   const bool is_quick = sim::backend_of(*saved.scenario.system).can_fork;  // otherwise `orrery why` takes minutes
-  draw(saved, saved.group.reproduction.shrunk && is_quick ? explain(saved) : 0);
+  if (saved.group.reproduction.shrunk && is_quick) explain(saved);
+  draw(saved);
 }
 
 void CampaignFiles::on_end(const campaign::Report& report) {
@@ -90,11 +91,11 @@ void CampaignFiles::keep_log(const SavedFailure& saved) {
   if (answer && !answer->death) group.reproduction.log = name;
 }
 
-void CampaignFiles::draw(const SavedFailure& saved, std::uint64_t decisive_event) {
+void CampaignFiles::draw(const SavedFailure& saved) {
   const std::string name = saved.group.id + ".svg";
   const auto answer = rerun_in_worker(saved, [&]() -> std::string {
     try {
-      diagrams_->draw(saved, decisive_event, directory_ / name);
+      diagrams_->draw(saved, directory_ / name);
       return {};
     } catch (const BadInput& error) {  // no Graphviz: the scenario is still written
       return std::string("not drawn: ") + error.what();
@@ -107,20 +108,18 @@ void CampaignFiles::draw(const SavedFailure& saved, std::uint64_t decisive_event
 }
 
 /// Writes the `orrery why` page for a minimized scenario, with a link to the interactive page if there is one.
-/// Returns the number of the decisive event, or 0 if no event makes the failure more likely.
-std::uint64_t CampaignFiles::explain(const SavedFailure& saved) {
+void CampaignFiles::explain(const SavedFailure& saved) {
   campaign::Reproduction& files = saved.group.reproduction;
   const std::string page = saved.group.id + ".html";
   const auto answer = rerun_in_worker(saved, [&]() -> std::string {
     return diagrams_->explain(saved, directory_ / page, has_web_page_.value_or(false));
   });
   if (answer && answer->death) warn_of(page, answer->death->how);
-  if (!answer || answer->text.empty()) return 0;
+  if (!answer || answer->text.empty()) return;
   const trace::Json said = scenario::parse_json(answer->text);
   files.decided = said.at("decided").get<std::string>();
   files.page = said.at("page").get<std::string>();
   warn_of(page, said.value("why_not", std::string()));
-  return said.value("event", std::uint64_t{0});
 }
 
 }  // namespace orrery::tools

@@ -2,7 +2,6 @@
 // log of its programs, and a page that explains it.
 #pragma once
 
-#include <cstdint>
 #include <ctime>
 #include <filesystem>
 #include <optional>
@@ -32,8 +31,8 @@ class CampaignFiles : public FuzzListener {
 
  private:
   void keep_log(const SavedFailure& saved);
-  void draw(const SavedFailure& saved, std::uint64_t decisive_event);
-  [[nodiscard]] std::uint64_t explain(const SavedFailure& saved);
+  void draw(const SavedFailure& saved);
+  void explain(const SavedFailure& saved);
   void warn_of(const std::string& file, const std::string& why_not);
 
   std::filesystem::path directory_;

@@ -1,7 +1,6 @@
 // Draws the failures that a campaign has saved. The component `diagrams` defines it.
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <string>
 
@@ -14,13 +13,11 @@ class FailureDiagrams {
  public:
   virtual ~FailureDiagrams() = default;
 
-  /// Writes the diagram, and marks `decisive_event` in it unless that is 0. Throws BadInput without Graphviz.
-  virtual void draw(const SavedFailure& saved, std::uint64_t decisive_event,
-                    const std::filesystem::path& path) const = 0;
+  /// Throws BadInput without Graphviz.
+  virtual void draw(const SavedFailure& saved, const std::filesystem::path& path) const = 0;
 
   /// Writes the page of `orrery why` for a minimized failure. Returns nothing if the run passes, or else a JSON object:
-  /// `decided` is a sentence, `page` the name of the file, `event` the decisive event if there is one, and `why_not`
-  /// the reason if `page` is empty.
+  /// `decided` is a sentence, `page` the name of the file, and `why_not` the reason if `page` is empty.
   [[nodiscard]] virtual std::string explain(const SavedFailure& saved, const std::filesystem::path& path,
                                             bool links_to_web_page) const = 0;
 };

@@ -282,7 +282,6 @@ CampaignFinding finding_of(const campaign::Report& report, const campaign::Group
     own.details.push_back({"steps", saved_steps(path_of(files.file))});
     own.details.push_back({"key events", saved_key_events(read_plain(path_of(files.file)).text)});
   }
-  own.add("why", files.decided);
   own.add("page", path_of(files.page));
   own.add("log", path_of(files.log));
   own.add("diagram", path_of(files.diagram));

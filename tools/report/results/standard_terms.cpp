@@ -79,7 +79,7 @@ constexpr auto standard_term_table = std::to_array<StandardTerm>({
      "Reducing a failing run to a short scenario that fails in the same way.",
      "`shrink` and `fuzz --out`; their `actions` are faults that started and operations that were invoked",
      "shrink --help"},
-    {"rerun from a point", "", "A continuation of a run with new random choices, to find the decisive event.",
+    {"rerun from a point", "", "A continuation of a run with new random choices, to see how often it fails.",
      "`why --futures`", "why --help"},
     {"counterexample", "", "A run that violates a property, saved as a scenario.",
      "the files written by `fuzz --out`, `shrink` and `explore`", "why --help", textbook},

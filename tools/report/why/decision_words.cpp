@@ -81,18 +81,20 @@ std::string sentence_of(const sim::Plan& plan, const sim::Decision& decision) {
   const std::string event = event_text_of(plan, decision.moments[decision.turning]);
   const unsigned before = percent_of(decision, decision.before);
   if (!is_rise_significant(decision))
-    return fmt::format("No decisive event was found: with {} reruns from each point, every rise may be noise.{}",
+    return fmt::format("With {} reruns from each point, every rise in the failure rate may be noise.{}",
                        decision.futures, decision.futures < 10 ? " Try --futures 10." : "");
   if (!has_decisive_event(decision))
-    return fmt::format(
-        "No single decisive event was found: the failure rate rises from {} % to {} % between {} and {}.", before,
-        percent_of(decision, decision.turning), diagrams::time_text(decision.moments[decision.before].at.count()),
-        diagrams::time_text(decision.moments[decision.turning].at.count()));
+    return fmt::format("The failure rate rises most, from {} % to {} %, between {} and {}.", before,
+                       percent_of(decision, decision.turning),
+                       diagrams::time_text(decision.moments[decision.before].at.count()),
+                       diagrams::time_text(decision.moments[decision.turning].at.count()));
   if (decision.turning + 1 == decision.moments.size())
     return fmt::format("The failure was avoidable until the end: before the last event, {}, {} % of reruns fail.",
                        event, before);
-  return fmt::format("The decisive event is {}: {} % of reruns fail before it, and {} % after it.", event, before,
-                     percent_of(decision, decision.turning));
+  return fmt::format(
+      "The failure rate rises most at {}: {} % of reruns fail from just before this event, and {} % from just after "
+      "it. The bug itself may be in another event.",
+      event, before, percent_of(decision, decision.turning));
 }
 
 Json decision_json(const sim::Plan& plan, const sim::Decision& decision) {

@@ -1,5 +1,4 @@
-// The text of `orrery why`: which event was decisive for a failure, and how the failure rate of reruns rose during the
-// run.
+// The text of `orrery why`: how the failure rate of reruns rises during a run, and at which event it rises most.
 #pragma once
 
 #include <string>
@@ -26,7 +25,7 @@ struct DecisionRow {
 };
 [[nodiscard]] std::vector<DecisionRow> rows_of(const sim::Plan& plan, const sim::Decision& decision);
 
-/// `The decisive event is ... at 1.2s: 12 % of reruns fail before it, and 94 % after it.`
+/// `The failure rate rises most at ...: 12 % of reruns fail from just before this event, and 94 % ...`
 [[nodiscard]] std::string sentence_of(const sim::Plan& plan, const sim::Decision& decision);
 
 /// The JSON form, with every point that was examined.

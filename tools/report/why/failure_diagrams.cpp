@@ -1,7 +1,6 @@
 // A diagram shows the run of the saved file, which is checked against what the campaign saw.
 #include "tools/report/fuzz/failure_diagrams.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -25,23 +24,14 @@
 namespace orrery::tools {
 namespace {
 
-void note_decisive_event(diagrams::Recording& recording, std::uint64_t event) {
-  std::vector<trace::TraceRecord>& records = recording.trace.records;
-  const auto first = std::ranges::find(records, event, &trace::TraceRecord::event);
-  if (first == records.end()) return;
-  records.insert(first, {event, first->time, {}, {}, trace::NoteSaid{"The next event is the decisive one"}});
-  recording = diagrams::recording_of(std::move(recording.trace));
-}
-
 class FailureDrawer final : public FailureDiagrams {
  public:
-  void draw(const SavedFailure& saved, std::uint64_t decisive_event, const std::filesystem::path& path) const override;
+  void draw(const SavedFailure& saved, const std::filesystem::path& path) const override;
   [[nodiscard]] std::string explain(const SavedFailure& saved, const std::filesystem::path& path,
                                     bool links_to_web_page) const override;
 };
 
-void FailureDrawer::draw(const SavedFailure& saved, std::uint64_t decisive_event,
-                         const std::filesystem::path& path) const {
+void FailureDrawer::draw(const SavedFailure& saved, const std::filesystem::path& path) const {
   const campaign::Group& group = saved.group;
   const scenario::Scenario scenario = scenario_in_file(saved);
   RecordedRun recorded = group.reproduction.shrunk ? recorded_run(scenario.plan, spec_of(scenario.plan))
@@ -52,11 +42,9 @@ void FailureDrawer::draw(const SavedFailure& saved, std::uint64_t decisive_event
                              label_of(scenario.plan), group.seed));
   std::vector<Subject> subjects;
   subjects.push_back({group.reproduction.file, std::move(recorded.recording)});
-  if (decisive_event > 0 && decisive_event < recorded.result.events)
-    note_decisive_event(subjects.front().recording, decisive_event);
   DrawingWords words;
   if (recorded.result.outcome == sim::RunOutcome::violation)
-    words.view = diagrams::default_view(subjects.front().recording, {}).name;
+    words.view = diagrams::default_view(subjects.front().recording, {.is_minimized = group.reproduction.shrunk}).name;
   Drawing drawing = drawing_of(&scenario, words);
   drawing.options.show.clear();  // the subject is the failure
   drawing.options.note.clear();
@@ -72,9 +60,6 @@ std::string FailureDrawer::explain(const SavedFailure& saved, const std::filesys
   const std::optional<sim::Decision> decision = find_decisive_event(small.plan, small.plan.seed, futures);
   if (!decision) return "";
   trace::Json said{{"decided", sentence_of(small.plan, *decision)}, {"page", path.filename().string()}};
-  if (const sim::DecidedMoment& after = decision->moments[decision->turning];
-      !after.follows_gap && after.failed > decision->moments[decision->before].failed)
-    said["event"] = after.event;
   try {
     WhyWords words{label_of(saved.scenario.plan), saved.text, saved.group.reproduction.file};
     if (links_to_web_page)

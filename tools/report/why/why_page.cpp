@@ -84,7 +84,7 @@ std::string why_page(const scenario::Scenario& scenario, std::uint64_t seed, con
   if (!words.play.empty())
     body += fmt::format("<p><a href=\"{}\">Step through this run and change it interactively</a></p>\n",
                         escape_xml(words.play));
-  body += "<h2>The decisive event</h2>\n";
+  body += "<h2>How often reruns fail</h2>\n";
   if (!has_decisive_event(decision)) body += "<p>The reruns do not single out an event.</p>\n";
   body += figures_html("way", way, place);
   if (const auto requests = drawn("requests", recording); !requests.empty())

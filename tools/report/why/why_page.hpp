@@ -1,4 +1,4 @@
-// The HTML page that explains a failure: the decisive event, the failure rate during the run, the events that led to
+// The HTML page that explains a failure: the failure rate of reruns from each point, the events that led to
 // the failure, the system's own table, the scenario, and the command that reproduces it.
 #pragma once
 

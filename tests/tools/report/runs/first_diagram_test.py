@@ -246,11 +246,29 @@ class Failures(DiagramTest):
     def test_a_misplaced_key_says_what_is_special_about_it(self):
         self.assert_shows(FAILURES / "hashing.wrap_off_by_one.json", "past the last point")
 
+    def test_a_minimized_failure_is_a_sequence(self):
+        self.assert_shows(FAILURES / "lock.forgets_release.json", "|2|release L2|", "|3|release L2: ok|")
+
+    def test_the_effect_of_the_violating_event_is_numbered_last(self):
+        text = self.assert_shows(FAILURES / "raft.empty_retry.json", "|5|heartbeat T1 (prev log index 1")
+        self.assertNotIn("|6|", text)
+
+    def test_a_message_that_changes_nothing_says_so(self):
+        text = self.assert_shows(FAILURES / "raft.commit_loop_breaks.json", "|3|ack 2|", "|4|commit index stays at 0|")
+        self.assertNotIn("→", text)
+
+    def test_an_ignored_request_says_so(self):
+        self.assert_shows(FAILURES / "raft.transfer_never_ends.json", "|2|no reply|")
+
+    def test_a_cited_request_comes_with_its_reply(self):
+        self.assert_shows(FAILURES / "store.answer_not_kept.json", "|ok none|", "get k0 (attempt 4)", "no reply")
+
     @slow
-    def test_a_campaign_marks_the_decisive_event(self):
-        self.orrery("fuzz", TESTS.parent / "scenarios/raft/chaos.json", "--mutant", "raft.no_uptodate_check",
-                    "--seeds", "1..20", "--jobs", "1", "--out", "out", status=1)
-        self.assertIn("is the decisive one", "".join(map(labels_in, self.directory.glob("out/**/*.svg"))))
+    def test_a_campaign_leaves_the_failure_rate_to_its_page(self):
+        output = self.orrery("fuzz", TESTS.parent / "scenarios/raft/chaos.json", "--mutant", "raft.no_uptodate_check",
+                             "--seeds", "1..5", "--jobs", "1", "--out", "out", status=1)
+        self.assertNotRegex(output + "".join(map(labels_in, self.directory.glob("out/*.svg"))), "decisive|failure rate")
+        self.assertIn("The failure rate rises", next(self.directory.glob("out/raft.*.html")).read_text("utf-8"))
 
 
 class RunsOfVariableLength(DiagramTest):

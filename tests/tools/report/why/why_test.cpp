@@ -1,4 +1,4 @@
-// Tests `orrery why`, which finds the event that made a failure inevitable, in text, JSON and HTML output.
+// Tests `orrery why`, which measures where a failure becomes likely, in text, JSON and HTML output.
 #include <string>
 
 #include <doctest/doctest.h>
@@ -45,10 +45,10 @@ TEST_CASE("an event is decisive only if the failure rate rises significantly, an
     CHECK(decision_json({}, decision).at("decisive_supported") == is_named);
     return text;
   };
-  CHECK(sentence(100, 40, 80, false).starts_with("The decisive event is the ninth"));
-  CHECK(sentence(5, 0, 5, false).starts_with("The decisive event is the ninth"));
-  CHECK(sentence(5, 2, 4, false).starts_with("No decisive event was found"));
-  CHECK(sentence(100, 40, 80, true).starts_with("No single decisive event was found"));
+  CHECK(sentence(100, 40, 80, false).starts_with("The failure rate rises most at the ninth"));
+  CHECK(sentence(5, 0, 5, false).starts_with("The failure rate rises most at the ninth"));
+  CHECK(sentence(5, 2, 4, false).contains("may be noise"));
+  CHECK(sentence(100, 40, 80, true).starts_with("The failure rate rises most, from 40 % to 80 %, between"));
   CHECK(sentence(100, 90, 100, false).starts_with("The failure was almost certain"));
 }
 
@@ -73,7 +73,7 @@ TEST_CASE_FIXTURE(BrokenFile, "a long run is made small first, and its page has 
   REQUIRE_MESSAGE(ran.status == 0, ran.err);
   CHECK(ran.out.find("echo.remembers") != std::string::npos);
   const std::string html = read_file(page).value();
-  for (const char* part : {"<h2>The decisive event</h2>", "<h2>Events that led to the failure</h2>",
+  for (const char* part : {"<h2>How often reruns fail</h2>", "<h2>Events that led to the failure</h2>",
                            "<h2>The scenario</h2>", "download=\"small.json\"", "orrery run small.json"})
     CHECK_MESSAGE(html.find(part) != std::string::npos, part);
 }
