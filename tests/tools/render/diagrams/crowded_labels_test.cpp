@@ -1,4 +1,5 @@
 // Labels that do not fit in their usual place: where they go instead, and how they are shortened.
+#include <cmath>
 #include <string>
 
 #include <doctest/doctest.h>
@@ -51,15 +52,34 @@ TEST_CASE("a fault that recurs throughout the window is labeled once, with its c
   CHECK(figure.crowding == 0);
 }
 
-TEST_CASE("faults that get no line above the lanes are listed below them") {
+TEST_CASE("faults that get no line above the lanes are named below them, or counted") {
   LanePanel panel = timeline(3);
   for (int i = 10; i < 40; ++i)
     panel.points.push_back(
         {{"fault" + std::to_string(i), {Tone::fault}, {}, required}, none, {100 * ms}, Symbol::diamond});
   const Drawing drawing(panel);
   CHECK(drawing.pages.size() == 1);
-  for (int i = 10; i < 40; ++i) CHECK(drawing.count("fault" + std::to_string(i)) == 1);
+  CHECK(drawing.count("not shown: fault") == 1);
+  CHECK(drawing.accounted_for("fault") == 30);
   CHECK(drawing.defects() == "");
+}
+
+TEST_CASE("numbers of one instant stand side by side, and their captions in the margin") {
+  for (LanePanel panel : {timeline(3), space_time(3)}) {
+    for (std::size_t i = 1; i <= 5; ++i)
+      panel.points.push_back(
+          {{.text = "caption" + std::to_string(i), .detail = required, .entry = i, .is_numbered = true},
+           1,
+           {500 * ms}});
+    const Drawing drawing(panel);
+    CHECK(drawing.count("caption") == 5);
+    CHECK(drawing.defects() == "");
+    const Rect first = drawing.rect_of("1");
+    for (const char* number : {"2", "3", "4", "5"}) {
+      CHECK(std::abs(drawing.rect_of(number).left - first.left) < 14);
+      CHECK(std::abs(drawing.rect_of(number).top - first.top) < 14);
+    }
+  }
 }
 
 TEST_CASE("operations in close succession are labeled above and below their bars") {

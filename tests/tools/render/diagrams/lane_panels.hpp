@@ -42,6 +42,19 @@ struct Drawing {
     return lines;
   }
 
+  /// How often `word` is written, plus the labels that a page only counts among its omissions.
+  [[nodiscard]] std::size_t accounted_for(const std::string& word) const {
+    std::size_t labels = 0;
+    for (const DrawnPanel& page : pages)
+      for (const DrawnText& each : page.canvas.texts()) {
+        const std::string& text = each.text;
+        for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) ++labels;
+        if (const std::size_t rest = text.find("; and "); rest != std::string::npos)
+          labels += std::stoul(text.substr(rest + std::string("; and ").size()));
+      }
+    return labels;
+  }
+
   /// Of this line on the first page; empty if there is none.
   [[nodiscard]] Rect rect_of(const std::string& line) const {
     for (const DrawnText& text : pages.front().canvas.texts())

@@ -125,11 +125,12 @@ LanePanel crowd(Form form, Index marks, std::size_t detail) {
   return panel;
 }
 
-TEST_CASE("required texts survive crowding, and no texts overlap") {
+TEST_CASE("required texts survive crowding or are counted, and no texts overlap") {
   constexpr Index marks = 30;
   for (const Form form : forms) {
     const Drawing drawing(crowd(form, marks, required));
-    for (Index i = 0; i < marks; ++i) {
+    if (!form.is_in_rows) CHECK(drawing.accounted_for("!") == 2 * marks);
+    for (Index i = 0; i < marks && form.is_in_rows; ++i) {
       CHECK(drawing.count("fact" + std::to_string(i) + "!") >= 1);
       CHECK(drawing.count("message" + std::to_string(i) + "!") >= 1);
     }

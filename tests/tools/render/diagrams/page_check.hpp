@@ -28,7 +28,8 @@ namespace orrery::diagrams::tests {
   return size == PageSize::slide ? points * 1280 / figure.width : points * print_scale(figure.width, figure.height);
 }
 
-// An opaque box, or the shaft of a straight arrow from the first corner to the second, as Graphviz is told of it.
+// An opaque box or the disk of a number, or the shaft of a straight arrow from the first corner to the second, as
+// Graphviz is told of it.
 struct DrawnPart {
   bool is_arrow = false;
   Rect rect;
@@ -53,7 +54,8 @@ struct DrawnPart {
       const bool is_straight =
           p.size() == 10 && std::abs(3 * p[4] - 2 * p[2] - p[8]) + std::abs(3 * p[5] - 2 * p[3] - p[9]) < 0.5;
       if (is_straight) parts.push_back({true, {p[2], -p[3], p[8], -p[9]}});
-    } else if (says("fillcolor=\"") && !says("shape=") && line[line.find("fillcolor=\"") + 18] == '"') {
+    } else if (says("fillcolor=\"") && (!says("shape=") || says("class=\"number")) &&
+               line[line.find("fillcolor=\"") + 18] == '"') {
       const std::vector<double> p = numbers_after("[pos=\"");
       parts.push_back({false, around({p[0], -p[1]}, numbers_after(" width=").front() * 72,
                                      numbers_after(" height=").front() * 72)});

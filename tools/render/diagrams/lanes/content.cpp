@@ -40,17 +40,6 @@ void add_pills_for_bars(LanePanel& panel) {
       panel.points.push_back({span.mark, span.lane, std::max(span.from, Instant{panel.window.from, 0}), Symbol::pill});
 }
 
-/// A bar keeps its text, and its number stands where it begins.
-void add_numbers_for_bars(LanePanel& panel) {
-  for (SpanMark& span : panel.spans)
-    if (is_bar(span) && std::exchange(span.mark.is_numbered, false))
-      panel.points.push_back(
-          {{.records = span.mark.records, .detail = required, .entry = span.mark.entry, .is_numbered = true},
-           span.lane,
-           std::max(span.from, Instant{panel.window.from, 0}),
-           Symbol::text});
-}
-
 bool is_same_gathering(const ArrowMark& first, const ArrowMark& other) {
   return first.to == other.to && first.from != other.from && other.sent < first.ended;
 }
@@ -70,7 +59,6 @@ LanePanel visible_part(const LanePanel& whole) {
   });
   panel.window.to = std::max(panel.window.from, panel.window.to);
   if (panel.axis) keep_window(panel);
-  if (panel.has_labeled_bars()) add_numbers_for_bars(panel);
   if (!panel.has_labeled_bars()) add_pills_for_bars(panel);
   return panel;
 }
@@ -159,7 +147,11 @@ std::vector<Bundle> bundles_of(const LanePanel& panel) {
       const auto found = latest.find({arrow.mark.text, arrow.mark.style, lane});
       if (found == latest.end()) return false;
       Bundle& bundle = bundles[found->second];
-      const auto admits = [&](Index member) { return belongs(arrows[member], arrow); };
+      const auto admits = [&](Index member) {
+        const Mark& mark = arrows[member].mark;
+        return belongs(arrows[member], arrow) &&
+               (!has_caption(panel, mark) || !arrow.mark.is_numbered || mark.entry == arrow.mark.entry);
+      };
       if (bundle.size() == bundle_size_max || !std::ranges::all_of(bundle, admits)) return false;
       bundle.push_back(index);
       return true;

@@ -50,6 +50,12 @@ using Bundle = std::vector<Index>;
 /// Of the delivered messages, or 0.
 [[nodiscard]] TraceTime median_delay(const std::vector<ArrowMark>& arrows);
 
+/// Whether only the mark's number stands at its event, and its text in the margin. Rows that run down have room for
+/// each label, and their captions are headings.
+[[nodiscard]] inline bool has_caption(const LanePanel& panel, const Mark& mark) {
+  return mark.is_numbered && !panel.is_in_rows_down();
+}
+
 [[nodiscard]] inline bool is_bar(const SpanMark& span) {
   return span.form == SpanMark::Form::bar || span.form == SpanMark::Form::overlay;
 }

@@ -1,14 +1,20 @@
 // The lane engine: selects what fits, places lanes and instants, and paints each page. Rows continue on the next page
 // in time; a time axis is never split, so its pages divide the lanes instead.
+#include <algorithm>
 #include <cmath>
+#include <functional>
 #include <limits>
+#include <map>
 #include <numeric>
+#include <ranges>
 #include <set>
 
 #include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/lanes/labels.hpp"
 #include "tools/render/diagrams/lanes/lane_places.hpp"
 #include "tools/render/diagrams/lanes/time_places.hpp"
+#include "tools/render/diagrams/layout/page_text.hpp"
+#include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams::lane_engine {
@@ -57,7 +63,7 @@ std::string alt_text(const Sheet& sheet) {
 
 struct PaintedPage {
   DrawnPanel drawn{};
-  std::vector<Footnote> footnotes{};
+  std::vector<std::string> labels_omitted{};
 };
 
 PaintedPage paint_page(const LanePanel& panel, const LanePlaces& places, const TimePlaces& times,
@@ -76,34 +82,11 @@ PaintedPage paint_page(const LanePanel& panel, const LanePlaces& places, const T
   paint_bars(sheet);
   paint_arrows(sheet);
   paint_points(sheet);
-  LabelOutcome labels = place_labels(sheet);
-  sheet.shapes.add(sheet.texts, {});
+  const LabelOutcome labels = place_labels(sheet);
+  for (const Canvas* layer : {&sheet.backings, &sheet.symbols, &sheet.texts}) sheet.shapes.add(*layer, {});
   sheet.shapes.set_classes("");
   const Point size = orientation.point(places.extent, length);
-  return {{std::move(sheet.shapes), size.x, size.y, alt_text(sheet), times.window, labels.crowding},
-          std::move(labels.footnotes)};
-}
-
-/// Lists footnotes below the last page, several to a line, and on further pages if they do not fit.
-void append_footnotes(std::vector<DrawnPanel>& pages, const std::vector<Footnote>& footnotes, const PanelArea& area) {
-  constexpr double gap = 10;
-  Point corner{0, pages.back().height + 2};
-  for (const Footnote& footnote : footnotes) {
-    const TextBlock text = text_block(footnote.mark.text, look_of(footnote.mark), area.width);
-    if (corner.x > 0 && corner.x + text.width > area.width) corner = {0, pages.back().height};
-    if (corner.y > 0 && corner.y + text.height > area.height - area.reserved + 0.01) {
-      pages.push_back({.width = area.width});
-      corner = {};
-    }
-    DrawnPanel& page = pages.back();
-    const Rect rect{corner.x, corner.y, corner.x + text.width, corner.y + text.height};
-    page.canvas.set_classes(classes_of("label", footnote.mark));
-    if (footnote.is_shown)
-      write_lines(page.canvas, text, rect, paint_of(footnote.mark.style, area.theme).text, area.theme, Align::left);
-    page.canvas.set_classes("");
-    page.height = std::max(page.height, rect.bottom);
-    corner.x = rect.right + gap;
-  }
+  return {{std::move(sheet.shapes), size.x, size.y, alt_text(sheet), times.window, labels.crowding}, labels.omitted};
 }
 
 /// The lanes without as many optional ones as must go, those of most detail first.
@@ -123,13 +106,21 @@ std::vector<Index> lanes_that_fit(const LanePanel& panel, const std::vector<doub
   return lanes;
 }
 
-Footnote omitted_lanes(const LanePanel& panel, const std::vector<Index>& kept) {
+/// One line that names as many of the omitted lanes and labels as fit; empty if there are none.
+std::string omissions(const LanePanel& panel, const std::vector<Index>& kept, std::vector<std::string> items,
+                      double width) {
   constexpr std::size_t names_max = 5;
   std::vector<std::string> names;
   for (Index lane = 0; lane < panel.lanes.size(); ++lane)
     if (!std::ranges::binary_search(kept, lane)) names.push_back(panel.lanes[lane].name.text);
-  return {
-      {"not shown: " + (names.size() > names_max ? counted(names.size(), "more lane") : joined(names)), {Tone::muted}}};
+  if (!names.empty())
+    items.insert(items.begin(), names.size() > names_max ? counted(names.size(), "more lane") : joined(names));
+  std::string line;
+  for (std::size_t more = 0; !items.empty(); ++more, items.pop_back()) {
+    line = "not shown: " + joined(items, "; ") + (more > 0 ? "; and " + counted(more, "more label") : "");
+    if (text_width(line, label_size) <= width) break;
+  }
+  return fit_text(line, width, label_size);
 }
 
 /// Divides the lanes among the fewest pages, about equally.
@@ -151,42 +142,28 @@ std::vector<std::vector<Index>> lanes_by_page(const std::vector<Index>& lanes, c
   return pages;
 }
 
-struct ScaledPages {
-  std::vector<DrawnPanel> pages{};
-  bool footnotes_fit = true;
-};
-
-ScaledPages draw_above_footnotes(const LanePanel& panel, const PanelArea& area, double footnotes_height) {
+/// A line below the lanes says what is omitted. Its space is only reserved, by starting over, once it is needed.
+std::vector<DrawnPanel> draw_to_scale(const LanePanel& panel, const PanelArea& area, bool has_omissions = false) {
   PanelArea above = area;
-  above.reserved += footnotes_height;
+  above.reserved += has_omissions ? label_line : 0;
   const std::vector<double> sizes = least_lane_sizes(panel, above);
   const double space = space_for_lanes(panel, above);
   const std::vector<Index> kept = lanes_that_fit(panel, sizes, space);
   // If time runs down, the page grows instead of being divided, because arrows need both of their lanes.
   const double page_space = panel.direction == Direction::down ? std::numeric_limits<double>::max() : space;
-  ScaledPages result;
+  std::vector<DrawnPanel> pages;
   for (const std::vector<Index>& lanes : lanes_by_page(kept, sizes, page_space)) {
     const LanePanel part = part_on_lanes(panel, lanes);
     const TimePlaces times = place_to_scale(part, above);
-    PaintedPage page = paint_page(part, place_lanes(part, above, times.axis ? &*times.axis : nullptr), times, above);
-    if (kept.size() < panel.lanes.size()) page.footnotes.push_back(omitted_lanes(panel, kept));
-    result.pages.push_back(std::move(page.drawn));
-    const std::size_t count = result.pages.size();
-    append_footnotes(result.pages, page.footnotes, area);
-    result.footnotes_fit &= result.pages.size() == count;
+    PaintedPage painted = paint_page(part, place_lanes(part, above, times.axis ? &*times.axis : nullptr), times, above);
+    DrawnPanel& page = pages.emplace_back(std::move(painted.drawn));
+    const std::string omitted = omissions(panel, kept, std::move(painted.labels_omitted), area.width);
+    if (omitted.empty()) continue;
+    if (!has_omissions) return draw_to_scale(panel, area, true);
+    page.canvas.text({0, page.height + label_line / 2}, omitted, {label_size, area.theme.muted, false, Align::left});
+    page.height += label_line;
   }
-  return result;
-}
-
-/// The lanes shrink until the footnotes fit below them, but keep more than half of the height.
-std::vector<DrawnPanel> draw_to_scale(const LanePanel& panel, const PanelArea& area) {
-  ScaledPages full = draw_above_footnotes(panel, area, 0);
-  for (const double lines : {1, 2, 3, 5, 8}) {
-    if (full.footnotes_fit || lines * label_line > (area.height - area.reserved) * 0.45) break;
-    ScaledPages shrunk = draw_above_footnotes(panel, area, lines * label_line + 2);
-    if (shrunk.footnotes_fit) return std::move(shrunk.pages);
-  }
-  return std::move(full.pages);
+  return pages;
 }
 
 std::vector<std::size_t> distinct_details(const LanePanel& panel) {
@@ -233,6 +210,47 @@ std::vector<DrawnPanel> draw_in_rows(const LanePanel& whole, const PanelArea& ar
   return pages;
 }
 
+/// One for each number. Those that are withheld, or that lie outside the window, are hidden and keep their space.
+std::vector<Mark> captions_of(const LanePanel& panel, const ViewOptions& options, TimeSpan window) {
+  std::map<std::size_t, Mark> captions;
+  const auto add = [&](Mark mark, TraceTime time) {
+    mark.is_hidden = time > options.reveal.value_or(kNever) || is_blank(mark, options) ||
+                     !window.contains(std::clamp(time, panel.window.from, panel.window.to));
+    if (has_caption(panel, mark)) captions.emplace(mark.entry, std::move(mark));
+  };
+  for (const PointMark& point : panel.points) add(point.mark, point.at.time);
+  for (const ArrowMark& arrow : panel.arrows) add(arrow.mark, arrow.sent.time);
+  for (const SpanMark& span : panel.spans) add(span.mark, span.from.time);
+  return captions | std::views::values | std::ranges::to<std::vector>();
+}
+
+/// The margin lies along the time axis, so captions never change its scale, which two runs may share. Rows
+/// have no scale, and have it at their end if their lanes need the height.
+std::vector<DrawnPanel> draw_with_captions(const LanePanel& panel, const PanelArea& area) {
+  const double height = area.height - area.reserved;
+  const double lanes = std::ranges::fold_left(least_lane_sizes(panel, area), 0.0, std::plus());
+  const bool is_beside =
+      panel.direction == Direction::down || (!panel.axis && lanes + height / 5 > space_for_lanes(panel, area));
+  const auto margin_for = [&](TimeSpan window) {
+    return draw_captions(captions_of(panel, area.options, window), is_beside ? area.width * 0.27 : area.width,
+                         is_beside ? height : height / 6, area.options);
+  };
+  const DrawnPanel whole = margin_for(panel.window);
+  PanelArea rest = area;
+  if (whole.height > 0) (is_beside ? rest.width : rest.height) -= (is_beside ? whole.width : whole.height) + margin_gap;
+  std::vector<DrawnPanel> pages = panel.axis ? draw_to_scale(panel, rest) : draw_in_rows(panel, rest);
+  if (whole.height == 0) return pages;
+  for (DrawnPanel& page : pages) {
+    const Point corner = is_beside ? Point{page.width + margin_gap, 0} : Point{0, page.height + margin_gap};
+    if (!is_beside)
+      page.canvas.line({{0, page.height + 1}, {area.width, page.height + 1}}, {area.theme.muted, 0.8, "dotted"});
+    page.canvas.add(margin_for(page.window.value_or(panel.window)).canvas, corner);
+    page.width = std::max(page.width, corner.x + whole.width);
+    page.height = std::max(page.height, corner.y + whole.height);
+  }
+  return pages;
+}
+
 }  // namespace
 
 }  // namespace orrery::diagrams::lane_engine
@@ -240,8 +258,7 @@ std::vector<DrawnPanel> draw_in_rows(const LanePanel& whole, const PanelArea& ar
 namespace orrery::diagrams {
 
 std::vector<DrawnPanel> draw_panel(const LanePanel& panel, const PanelArea& area) {
-  const LanePanel visible = lane_engine::visible_part(panel);
-  return visible.axis ? lane_engine::draw_to_scale(visible, area) : lane_engine::draw_in_rows(visible, area);
+  return lane_engine::draw_with_captions(lane_engine::visible_part(panel), area);
 }
 
 }  // namespace orrery::diagrams

@@ -1,15 +1,12 @@
-// A label tries, in this order: its text next to its mark, wrapped, its short text, a callout line, and a letter that
-// refers to a footnote. Only required labels go beyond the short text.
+// A label tries, in this order: its text next to its mark, wrapped, its short text, and a callout line. Only required
+// labels go beyond the short text. Numbers are placed first, and on their marks.
 #include "tools/render/diagrams/lanes/labels.hpp"
 
 #include <cmath>
 #include <tuple>
 
-#include <fmt/format.h>
-
 #include "algorithms/process/sorting.hpp"
 #include "sim/language/words.hpp"
-#include "tools/render/events/text.hpp"
 
 namespace orrery::diagrams::lane_engine {
 
@@ -53,8 +50,6 @@ std::vector<Rect> candidates_for(const Label& label, const TextBlock& text) {
       for (const double left : {target.right + gap, target.left - gap - w}) add(left, center.y - h / 2);
     };
     if (label.prefers_side) add_sides();
-    if (label.look.number > 0)  // the number stands at its event
-      for (const double top : {target.top - h - 0.5, target.bottom + 0.5}) add(center.x - number_width / 2, top);
     for (const double left :
          {center.x - w / 2, target.left, target.right - w, target.right + gap, target.left - gap - w})
       for (const double top : {target.top - h - 0.5, target.bottom + 0.5}) add(left, top);
@@ -63,23 +58,65 @@ std::vector<Rect> candidates_for(const Label& label, const TextBlock& text) {
   return candidates;
 }
 
-/// A long caption spans much time, so a stem says which instant it means, unless its number stands there.
-void point_at_target(Sheet& sheet, const Label& label, const Rect& rect) {
-  const Point target = label.targets.front().center();
-  const bool is_beside = rect.top < target.y && target.y < rect.bottom;
-  if (is_beside || std::abs(target.x - rect.left) < number_width || label.targets.front().width() > number_width ||
-      !sheet.is_revealed(label.time, label.mark))
-    return;
-  const Point start{std::clamp(target.x, rect.left, rect.right), target.y < rect.top ? rect.top + 1 : rect.bottom - 1};
-  sheet.shapes.set_classes("callout");
-  sheet.shapes.line({start, target}, {paint_of(label.mark.style, sheet.area.theme).text, 1.2});
+/// The number of an arrow stands on its line. Beside a short one it hides less, unless another arrow is as near.
+std::vector<Rect> disks_for_arrow(const Sheet& sheet, const Label& label) {
+  constexpr double offset = number_size / 2 + 3;
+  const auto [from, to] = label.lines.front();
+  const bool is_short = std::hypot(to.x - from.x, to.y - from.y) < 3 * number_size;
+  std::vector<Rect> disks;
+  for (const Rect& target : label.targets)
+    for (const double side : is_short ? std::vector{offset, -offset, 0.0} : std::vector{0.0}) {
+      const Point by = sheet.orientation.point(0, side);
+      const Point center{target.center().x + by.x, target.center().y + by.y};
+      const auto is_near = [&](const Label& other) {
+        return &other != &label && !other.lines.empty() &&
+               part_within(other.lines[0].first, other.lines[0].second, around(center, 2 * offset, 2 * offset));
+      };
+      if (side == 0 || std::ranges::none_of(sheet.labels, is_near))
+        disks.push_back(around(center, number_size, number_size));
+    }
+  return disks;
+}
+
+/// The disk of a number at `target` for step 0, and then around it: first at the same time, then ever further away.
+Rect disk_near(const Sheet& sheet, Point target, int step) {
+  constexpr double pitch = number_size + 1;
+  const auto outward = [](int count) { return count % 2 == 0 ? count / 2 : -(count + 1) / 2; };
+  const Point by = sheet.orientation.point(pitch * outward(step % 3), pitch * outward(step / 3));
+  return around({target.x + by.x, target.y + by.y}, number_size, number_size);
+}
+
+/// Numbers take their own marks first. Those that find a number or a violation there follow, with those of arrows.
+void place_numbers(Sheet& sheet) {
+  const auto is_free = [&](const Rect& disk) {
+    return std::ranges::none_of(sheet.disks, [&](const Rect& other) { return overlap(disk, other); });
+  };
+  const auto write = [&](const Label& label, const Rect& disk) {
+    sheet.space.block(sheet.disks.emplace_back(disk));
+    write_label(sheet, label, {}, disk);
+  };
+  std::vector<const Label*> later;
+  for (const Label& label : sheet.labels) {
+    if (!has_caption(sheet.panel, label.mark)) continue;
+    if (const Rect own = disk_near(sheet, label.targets.front().center(), 0); label.lines.empty() && is_free(own))
+      write(label, own);
+    else
+      later.push_back(&label);
+  }
+  for (const Label* label : later) {
+    const auto near = [&](int step) { return disk_near(sheet, label->targets.front().center(), step); };
+    std::optional<Rect> disk = sheet.space.place(
+        label->lines.empty() ? std::vector{near(1), near(2), near(3), near(6)} : disks_for_arrow(sheet, *label), true);
+    for (int step = 0; !disk; ++step)
+      if (is_free(near(step))) disk = near(step);
+    write(*label, *disk);
+  }
 }
 
 bool place_beside(Sheet& sheet, const Label& label, const std::vector<TextBlock>& shapes, bool on_lifelines) {
   for (const TextBlock& text : shapes)
     if (const auto rect = sheet.space.place(candidates_for(label, text), on_lifelines)) {
       write_label(sheet, label, text, *rect);
-      if (label.look.number > 0 && label.lines.empty()) point_at_target(sheet, label, *rect);
       return true;
     }
   return false;
@@ -113,21 +150,6 @@ bool repeats_neighbor(const Sheet& sheet, const Label& label) {
       sheet.written, [&](const auto& other) { return overlap(other.first, near) && other.second == label.mark.text; });
 }
 
-/// An entry is referred to by its number. If not even the reference fits, the footnote says where the mark is.
-Footnote place_number(Sheet& sheet, const Label& label, std::size_t number, bool may_fit) {
-  Footnote footnote{label.mark, sheet.is_revealed(label.time, label.mark) && !label.is_blank};
-  const std::string reference =
-      label.mark.is_numbered ? "" : fmt::format("({:c})", static_cast<char>('a' + number % 26));
-  const std::vector<TextBlock> shapes{
-      text_block(reference, {.is_bold = true, .number = label.look.number}, sheet.area.width)};
-  const bool is_placed = may_fit && (place_beside(sheet, label, shapes, false) ||
-                                     place_with_line(sheet, label, shapes) || place_beside(sheet, label, shapes, true));
-  const std::string lane = label.lane == none ? "" : sheet.panel.lanes[label.lane].name.text + ", ";
-  footnote.mark.text =
-      (is_placed ? reference + (reference.empty() ? "" : " ") : lane + time_text(label.time) + ": ") + label.mark.text;
-  return footnote;
-}
-
 /// Each cell has the color of its term, as in the tables of the view `log`.
 void write_cells(Canvas& canvas, const std::string& terms, const Rect& rect, const Theme& theme) {
   canvas.box(rect, {theme.background, theme.muted, 0.5, false, true});
@@ -144,34 +166,33 @@ void write_cells(Canvas& canvas, const std::string& terms, const Rect& rect, con
 }  // namespace
 
 LabelOutcome place_labels(Sheet& sheet) {
-  std::erase_if(sheet.labels, [](const Label& label) { return label.mark.text.empty() && !label.mark.is_numbered; });
   sort_stably(sheet.labels, {}, [](const Label& label) {
-    return std::tuple(label.mark.detail, !label.mark.is_numbered, !label.mark.is_highlighted);
+    return std::tuple(label.mark.detail, !label.mark.is_numbered, !label.mark.is_highlighted, label.look.number);
   });
+  place_numbers(sheet);
   LabelOutcome outcome;
   std::size_t attempts = 0;
   for (const Label& label : sheet.labels) {
-    if (label.mark.detail != required && repeats_neighbor(sheet, label)) continue;
-    const bool may_fit = ++attempts <= attempts_max;
     const bool is_required = label.mark.detail == required;
-    const std::vector<TextBlock> shapes = may_fit ? shapes_of(label) : std::vector<TextBlock>{};
+    if (has_caption(sheet.panel, label.mark)) continue;
+    if (label.mark.text.empty() || (!is_required && repeats_neighbor(sheet, label))) continue;
+    const std::vector<TextBlock> shapes = ++attempts <= attempts_max ? shapes_of(label) : std::vector<TextBlock>{};
     if (place_beside(sheet, label, shapes, false)) continue;
     if (is_required && sheet.orientation.is_down && place_beside(sheet, label, shapes, true)) continue;
     ++outcome.crowding;
-    if (!is_required || place_with_line(sheet, label, shapes) || place_beside(sheet, label, shapes, true)) continue;
-    if (label.mark.text.empty() && !shapes.empty())  // a number alone may lie on its mark
-      write_label(sheet, label, shapes.front(),
-                  around(label.targets.front().center(), shapes.front().width, shapes.front().height));
-    else
-      outcome.footnotes.push_back(place_number(sheet, label, outcome.footnotes.size(), may_fit));
+    if (is_required && !place_with_line(sheet, label, shapes) && !place_beside(sheet, label, shapes, true))
+      outcome.omitted.push_back((label.lane == none ? "" : sheet.panel.lanes[label.lane].name.text + ": ") +
+                                (sheet.is_revealed(label.time, label.mark) && !label.is_blank ? label.mark.text : "…"));
   }
   return outcome;
 }
 
 void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const Rect& rect) {
   sheet.written.emplace_back(rect, label.mark.text);
-  if (text.lines.empty() || !sheet.is_revealed(label.time, label.mark)) return;
+  if (!sheet.is_revealed(label.time, label.mark)) return;
   const Theme& theme = sheet.area.theme;
+  if (has_caption(sheet.panel, label.mark)) return paint_event_number(sheet.texts, rect.center(), label.mark, theme);
+  if (text.lines.empty()) return;
   const Paint paint = paint_of(label.mark.style, theme);
   const bool is_pill = text.look.backing == Backing::pill;
   Canvas& canvas = sheet.texts;
@@ -188,7 +209,7 @@ void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const 
   if (text.look.backing == Backing::note)
     canvas.box(rect, paint.box);
   else if (label.mark.is_highlighted)
-    canvas.box(rect, {theme.background, ""});
+    sheet.backings.box(rect, {theme.background, ""});
   else
     clear_behind(sheet, rect);
   if (label.mark.is_highlighted) canvas.box(rect, {highlight_color(theme), ""});
@@ -200,21 +221,21 @@ void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const 
 }
 
 void clear_behind(Sheet& sheet, const Rect& rect) {
-  sheet.texts.box(rect, {sheet.area.theme.background, ""});
+  sheet.backings.box(rect, {sheet.area.theme.background, ""});
   constexpr double bleed = 0.4;  // covers the antialiased edge of the box below
   for (const auto& [tint, color] : sheet.tints)
     if (overlap(tint, around(rect.center(), rect.width(), 0)))
-      sheet.texts.box({std::max(tint.left, rect.left - bleed), rect.top - bleed,
-                       std::min(tint.right, rect.right + bleed), rect.bottom + bleed},
-                      {color, ""});
+      sheet.backings.box({std::max(tint.left, rect.left - bleed), rect.top - bleed,
+                          std::min(tint.right, rect.right + bleed), rect.bottom + bleed},
+                         {color, ""});
 }
 
 void write_lines(Canvas& canvas, const TextBlock& text, Rect rect, const Color& color, const Theme& theme,
                  Align align) {
   const double first = rect.center().y - text.look.line() * (static_cast<double>(text.lines.size()) - 1) / 2;
   if (text.look.number > 0) {
-    paint_number(canvas, {rect.left + (text.look.backing == Backing::page ? 1 : 3), first}, text.look.number, color,
-                 theme);
+    const double left = rect.left + (text.look.backing == Backing::page ? 1 : 3);
+    paint_number(canvas, {left + number_size / 2, first}, text.look.number, color, theme);
     rect.left += number_width;
     if (align == Align::right) align = Align::left;
   }

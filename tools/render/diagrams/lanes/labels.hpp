@@ -8,21 +8,15 @@
 
 namespace orrery::diagrams::lane_engine {
 
-/// The text of a required label that found no place. It is listed below the lanes.
-struct Footnote {
-  Mark mark{};
-  bool is_shown = true;
-};
-
 struct LabelOutcome {
-  std::vector<Footnote> footnotes{};
   std::size_t crowding = 0;  ///< labels that became callouts or were omitted
+  std::vector<std::string> omitted{};  ///< the texts of required labels that found no place
 };
 
 /// Places and writes `sheet.labels`, those of less detail first.
 [[nodiscard]] LabelOutcome place_labels(Sheet& sheet);
 
-/// Writes a label whose place is known.
+/// Writes a label whose place is known. Of a mark with a caption, that is only its number.
 void write_label(Sheet& sheet, const Label& label, const TextBlock& text, const Rect& rect);
 
 /// Hides the lines behind a text by repainting the page and its tints there.

@@ -42,7 +42,7 @@ std::size_t level_count(const std::vector<std::size_t>& levels) {
 
 /// Where a label is expected: from `at` on, or before it at the end of the axis.
 Range label_range(const Mark& mark, TextLook look, double at, const TimeAxis& axis) {
-  const double width = text_width(mark.text, look.size, look.is_bold) + 14 + (look.number > 0 ? number_width : 0);
+  const double width = mark.is_numbered ? number_width : text_width(mark.text, look.size, look.is_bold) + 14;
   return at + width > axis.end() ? Range{at - width, at + 5} : Range{at - 5, at + width};
 }
 
@@ -155,7 +155,7 @@ std::vector<BandSizes> measure_bands(const LanePanel& panel, const PanelArea& ar
       const bool has_bracket = std::ranges::any_of(
           panel.spans, [&](const SpanMark& span) { return span.lane == lane && span.form == SpanMark::Form::bracket; });
       bands.push_back(
-          {0, 0, half, std::max(half + state, stack + bar_size / 2 + 1) + (has_bracket ? 2 * label_line : 0)});
+          {0, 0, half, std::max(half + state, stack + bar_size / 2 + 1) + (has_bracket ? number_width : 0)});
     }
   }
   return bands;
@@ -168,7 +168,8 @@ std::vector<double> label_tiers(const LanePanel& panel, const TimeAxis& axis) {
   const auto add = [&](Index lane, const Mark& mark, TextLook look, TraceTime time) {
     if (lane != none && !mark.text.empty()) labels[lane].push_back(label_range(mark, look, axis.at(time), axis));
   };
-  for (const PointMark& point : panel.points) add(point.lane, point.mark, look_of(point), point.at.time);
+  for (const PointMark& point : panel.points)
+    if (!point.mark.is_numbered) add(point.lane, point.mark, look_of(point), point.at.time);
   for (const Bundle& bundle : bundles_of(panel)) {
     const ArrowMark& arrow = panel.arrows[bundle.front()];
     add(arrow.to > arrow.from ? arrow.from + 1 : arrow.from, arrow.mark, look_of(arrow.mark), arrow.sent.time);

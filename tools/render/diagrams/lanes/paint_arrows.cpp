@@ -32,7 +32,8 @@ std::vector<std::vector<Range>> thick_parts(const Sheet& sheet) {
     if (const SpanMark& span = sheet.panel.spans[i]; is_bar(span) && sheet.places.tracks[i] == 0)
       parts[span.lane].push_back(sheet.times.spans[i]);
   for (std::size_t i = 0; i < sheet.panel.points.size(); ++i)
-    if (const PointMark& point = sheet.panel.points[i]; point.lane != none && point.symbol == Symbol::stop)
+    if (const PointMark& point = sheet.panel.points[i];
+        point.lane != none && (point.symbol == Symbol::stop || (point.mark.is_numbered && sheet.times.axis)))
       parts[point.lane].push_back(Range::around(sheet.times.points[i], 4));
   return parts;
 }
@@ -73,7 +74,7 @@ LineStyle line_style(const Sheet& sheet, const Mark& mark) {
   const double width = mark.is_highlighted ? 2 : mark.entry > 0 ? 1.5 : tone == Tone::muted ? 0.7 : 1.15;
   return {paint_of(mark.style, sheet.area.theme).line, width,
           tone == Tone::reply || tone == Tone::harm ? "dashed" : "solid",
-          has_own_head ? sheet.area.theme.message(mark.style.variant, false).head : "normal", 0.55};
+          has_own_head ? sheet.area.theme.message(mark.style.variant).head : "normal", 0.55};
 }
 
 /// The share of the path that is drawn when the message is revealed only in part.
@@ -87,14 +88,15 @@ double revealed_share(const Sheet& sheet, const ArrowMark& arrow, const Path& pa
 void paint_end(Sheet& sheet, const ArrowMark& arrow, Fate fate, const Path& path, Point tip) {
   const Theme& theme = sheet.area.theme;
   sheet.shapes.set_classes("end");
+  sheet.symbols.set_classes("end");
   if (fate == Fate::in_flight)
-    return paint_symbol(sheet.shapes, Symbol::circle, tip, line_style(sheet, arrow.mark).color, theme);
+    return paint_symbol(sheet.symbols, Symbol::circle, tip, line_style(sheet, arrow.mark).color, theme);
   const double receiver = sheet.places.lanes[arrow.to].line - (arrow.from < arrow.to ? 4 : -4);
   const bool passes_lanes = std::max(arrow.from, arrow.to) - std::min(arrow.from, arrow.to) > 1;
   if (std::abs(receiver - path.across.high) > (passes_lanes ? 7 : shortfall))
     sheet.shapes.line({tip, sheet.orientation.point(receiver, path.along.high)},
                       {theme.muted + "78", 0.5, "solid", "vee", 0.35});
-  paint_symbol(sheet.shapes, Symbol::cross, tip, theme.violation, theme);
+  paint_symbol(sheet.symbols, Symbol::cross, tip, theme.violation, theme);
 }
 
 /// Whether a longer arrow of the same row ends where this one does. Drawing both would fill the gaps between dashes.
@@ -133,7 +135,6 @@ void paint_arrow(Sheet& sheet, Index index, const Path& path, Range shares) {
   sheet.shapes.set_classes(classes_of("arrow", arrow.mark) + outcome + (shares.size() < 1 ? " clipped" : ""));
   if (is_under_longer(sheet, index)) style.color += "01";
   sheet.shapes.line(points, style);
-  sheet.shapes.set_classes("end");
   if (ends_here && fate != Fate::delivered) paint_end(sheet, arrow, fate, path, points.back());
 }
 
@@ -147,11 +148,12 @@ Label label_of(const Sheet& sheet, const Bundle& bundle) {
 
 /// In rows: a dot at each sender, and the label, which mentions a loss only when that is revealed.
 void paint_sends(Sheet& sheet, const ReservedLabel& reserved) {
+  sheet.symbols.set_classes("end");
   for (const Index index : reserved.arrows) {
     const ArrowMark& arrow = sheet.panel.arrows[index];
     const Point start = sheet.orientation.point(sheet.places.lanes[arrow.from].line, sheet.times.arrows[index].low);
     if (sheet.is_revealed(arrow.sent.time, arrow.mark))
-      paint_symbol(sheet.shapes, Symbol::dot, start, line_style(sheet, arrow.mark).color, sheet.area.theme);
+      paint_symbol(sheet.symbols, Symbol::dot, start, line_style(sheet, arrow.mark).color, sheet.area.theme);
   }
   const Label label = label_of(sheet, reserved.arrows);
   const bool is_lost_later = std::ranges::any_of(reserved.arrows, [&](Index index) {
@@ -172,7 +174,8 @@ void ask_for_label(Sheet& sheet, const Bundle& bundle, const std::vector<Path>& 
     const Range shares = path.shares_in(sheet.times.along);
     if (shares.size() < 0) continue;
     label.lines.emplace_back(path.at(shares.low, sheet.orientation), path.at(shares.high, sheet.orientation));
-    const double best = sheet.panel.arrows[bundle[i]].fate == Fate::lost ? 0.92 : 0.5;  // near the cross
+    const double best =
+        sheet.panel.arrows[bundle[i]].fate == Fate::lost && !label.mark.is_numbered ? 0.92 : 0.5;  // near the cross
     for (const double share : {best, 0.3, 0.7, 0.15, 0.85, 0.4, 0.6, 0.05})
       label.targets.push_back(around(path.at(std::lerp(shares.low, shares.high, share), sheet.orientation), 4, 2));
   }
@@ -193,11 +196,6 @@ void paint_arrows(Sheet& sheet) {
     const Point tip = path.at(shares.high, sheet.orientation);
     sheet.space.line(path.at(shares.low, sheet.orientation), tip);
     if (sheet.panel.arrows[index].fate != Fate::delivered) sheet.space.block(around(tip, 6, 6));
-    // No caption may hide the arrow of another entry.
-    constexpr int pieces = 24;
-    for (int piece = 0; piece <= pieces && sheet.times.axis && sheet.panel.arrows[index].mark.is_numbered; ++piece)
-      sheet.space.block(around(
-          path.at(std::lerp(shares.low, shares.high, static_cast<double>(piece) / pieces), sheet.orientation), 1, 1));
     paint_arrow(sheet, index, path, shares);
     if (!sheet.times.axis && shares.low > 0) ask_for_label(sheet, {index}, paths);
   }

@@ -55,8 +55,10 @@ std::vector<std::vector<Cover>> covers_by_lane(const Sheet& sheet) {
     if (const SpanMark& span = sheet.panel.spans[i]; is_bar(span))
       covers[span.lane].push_back({sheet.times.spans[i], layer_of(span), i});
   for (Index i = 0; i < sheet.panel.points.size(); ++i)
-    if (const PointMark& point = sheet.panel.points[i]; point.lane != none && point.symbol != Symbol::text)
-      covers[point.lane].push_back({Range::around(sheet.times.points[i], symbol_size(point.symbol))});
+    if (const PointMark& point = sheet.panel.points[i];
+        point.lane != none && (point.symbol != Symbol::text || point.mark.is_numbered))
+      covers[point.lane].push_back(
+          {Range::around(sheet.times.points[i], point.mark.is_numbered ? number_size : symbol_size(point.symbol))});
   for (std::vector<Cover>& lane : covers) sort_stably(lane, {}, [](const Cover& each) { return each.along.low; });
   return covers;
 }
@@ -94,7 +96,7 @@ bool write_inside(Sheet& sheet, const SpanMark& span, const std::string& text, R
   if (along.high > cut) along = follows ? Range{cut + 1, cut + 1 + width} : Range::around((space.low + cut) / 2, width);
   if (along.high > space.high) return true;
   const Rect rect = sheet.orientation.rect(Range::around(across.middle(), label_line), along);
-  sheet.texts.set_classes(classes_of("label", span.mark));
+  sheet.texts.set_classes(classes_of("label", {.records = span.mark.records}));
   if (follows) {
     clear_behind(sheet, rect);
   } else {
@@ -123,10 +125,19 @@ void paint_labeled_bar(Sheet& sheet, Index index, const std::vector<Cover>& cove
       std::clamp(sheet.times.revealed, along.low + bar_length_min, std::max(along.high, along.low + bar_length_min));
   if (sheet.is_revealed(span.from.time)) sheet.shapes.box(sheet.orientation.rect(across, {along.low, end}), style);
 
+  Label label{span.mark, look_of(span.mark), span.from.time, span.lane, sheet.is_blank(span.mark), {rect}};
+  if (span.mark.is_numbered) {  // the number stands where the bar begins, after any symbol there
+    for (const Cover& cover : covers)
+      if (cover.layer == Layer::symbol && cover.along.contains(along.low) &&
+          cover.along.high + number_size < along.high)
+        along.low = cover.along.high;
+    label.targets = {sheet.orientation.rect(across, along.within({along.low, along.low + number_width}))};
+    along.low += number_width;
+  }
   const Range space = widest_uncovered(sheet, index, along, covers);
-  if (write_inside(sheet, span, span.mark.text, across, space)) return;
-  if (write_inside(sheet, span, span.mark.short_text, across, space)) return;
-  sheet.labels.push_back({span.mark, look_of(span.mark), span.from.time, span.lane, sheet.is_blank(span.mark), {rect}});
+  const bool is_inside = write_inside(sheet, span, span.mark.text, across, space) ||
+                         write_inside(sheet, span, span.mark.short_text, across, space);
+  if (!is_inside || span.mark.is_numbered) sheet.labels.push_back(std::move(label));
 }
 
 /// A line beside the lane, or beside all of them in rows, whose ends point at the two events.
@@ -139,7 +150,7 @@ void paint_bracket(Sheet& sheet, Index index) {
   if (along.size() < 0) return;
   const double near = sheet.panel.is_in_rows_down()
                           ? sheet.places.across.high - depth
-                          : place.line + place.track_size * static_cast<double>(place.tracks - 1) + bar_size / 2 + 3;
+                          : place.line + place.track_size * static_cast<double>(place.tracks - 1) + bar_size / 2 + 4;
   const Rect rect = page.rect({near, near + depth + 1}, along);
   sheet.space.block(rect);
   sheet.labels.push_back({span.mark, look_of(span.mark), span.from.time, span.lane, false, {rect}, page.is_down});

@@ -39,15 +39,16 @@ void paint_point(Sheet& sheet, Index index) {
   const Rect rect =
       point.symbol == Symbol::tick ? page.rect(tick, Range::around(along, 2)) : around(center, size, size);
   sheet.space.block(rect);
+  if (point.symbol == Symbol::stop) sheet.disks.push_back(rect);
   if (sheet.times.axis) ask_for_label(sheet, point, rect, along);
   if (!sheet.is_revealed(point.at.time, point.mark) || point.symbol == Symbol::heading) return;
-  sheet.shapes.set_classes(classes_of("point", point.mark));
+  sheet.symbols.set_classes(classes_of("point", point.mark));
   if (point.mark.is_highlighted && point.mark.text.empty() && point.symbol != Symbol::stop)
-    sheet.shapes.shape("circle", center, size + 6, {highlight_color(theme), ""}, "", {label_size, color});
+    sheet.symbols.shape("circle", center, size + 6, {highlight_color(theme), ""}, "", {label_size, color});
   if (point.symbol == Symbol::tick)
-    sheet.shapes.line({page.point(tick.low, along), page.point(tick.high, along)}, {color, 1.5});
+    sheet.symbols.line({page.point(tick.low, along), page.point(tick.high, along)}, {color, 1.5});
   else if (point.symbol != Symbol::text || (point.lane != none && !sheet.panel.has_labeled_bars()))
-    paint_symbol(sheet.shapes, point.symbol, center, color, theme);
+    paint_symbol(sheet.symbols, point.symbol, center, color, theme);
 }
 
 }  // namespace

@@ -33,18 +33,19 @@ class LabelChoices {
     bounds_ = {is_down_ ? places.across.low : 0, places.across.high};
     if (step.point != none) {
       const PointMark& point = panel.points[step.point];
-      set_text(point.mark, look_of(point));
+      set_text(has_caption(panel, point.mark) ? "" : point.mark.text, look_of(point));
       if (point.symbol == Symbol::heading)
         add_heading(point);
       else
         add_for_point(point, places.points[step.point]);
     } else if (!step.sent.empty()) {
-      Mark mark = shared_mark(panel.arrows, step.sent);
-      mark.text += loss_remark(panel.arrows, step.sent);
-      set_text(mark, look_of(mark));
+      const Mark mark = shared_mark(panel.arrows, step.sent);
+      set_text(has_caption(panel, mark) ? "" : mark.text + loss_remark(panel.arrows, step.sent), look_of(mark));
+      const auto is_lost = [&](Index arrow) { return panel.arrows[arrow].fate == Fate::lost; };
+      const double gap = std::ranges::any_of(step.ended, is_lost) ? 3.5 : 2;  // for the cross
       const Bundle& labeled = step.ended.empty() ? step.sent : step.ended;  // level arrows, if there are any
       for (const Index arrow : {labeled.front(), labeled.back()})
-        add_for_arrow(places.lanes[panel.arrows[arrow].from].line, places.lanes[panel.arrows[arrow].to].line);
+        add_for_arrow(places.lanes[panel.arrows[arrow].from].line, places.lanes[panel.arrows[arrow].to].line, gap);
     }
     if (choices_.empty()) choices_.emplace_back();
   }
@@ -52,13 +53,13 @@ class LabelChoices {
   [[nodiscard]] const std::vector<LabelChoice>& all() const { return choices_; }
 
  private:
-  void set_text(const Mark& mark, TextLook look) {
+  void set_text(const std::string& words, TextLook look) {
     const double gap = places_.across.size() / static_cast<double>(std::max<std::size_t>(places_.lanes.size(), 1));
     const std::vector<double> widths =
         is_down_ ? std::vector{bounds_.size() - 30, bounds_.size() / 2 - 10, 2 * gap - 12, gap - 12, gap / 2 - 8}
                  : std::vector{200.0, 110.0, 70.0, 45.0};
     for (const double width : widths) {
-      TextBlock text = text_block(mark.text, look, std::min(width, widths.front()));
+      TextBlock text = text_block(words, look, std::min(width, widths.front()));
       if (!text.lines.empty() && (texts_.empty() || text.lines != texts_.back().lines))
         texts_.push_back(std::move(text));
     }
@@ -117,11 +118,13 @@ class LabelChoices {
     }
   }
 
-  void add_for_arrow(double from, double to) {
+  void add_for_arrow(double from, double to, double gap) {
     const double side = to < from ? -1 : 1;
     for (const TextBlock& text : texts_) {
       const double size = size_across(text);
-      const Range along = is_down_ ? Range{-2 - text.height, -2} : Range{3, 3 + text.width};
+      const Range along = is_down_                     ? Range{-gap - text.height, -gap}
+                          : text.lines.front().empty() ? Range::around(0, text.width) /* a number alone */
+                                                       : Range{3, 3 + text.width};
       const double overhang = std::max(0.0, size + label_gap - std::abs(to - from));
       add(text, moved_inside(beside(from, side, label_gap, size)), along, overhang / 20);
     }

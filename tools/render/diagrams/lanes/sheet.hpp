@@ -27,6 +27,12 @@ struct Wall {
   Range along{};
 };
 
+/// Whether the mark is a role or a fact that the reader is asked to fill in.
+[[nodiscard]] inline bool is_blank(const Mark& mark, const ViewOptions& options) {
+  const Tone tone = mark.style.tone;
+  return options.blank && (tone == Tone::role || tone == Tone::decision || tone == Tone::harm);
+}
+
 struct Sheet {
   const LanePanel& panel;
   const LanePlaces& places;
@@ -34,8 +40,8 @@ struct Sheet {
   const PanelArea& area;
   Orientation orientation;
   LabelSpace space;
-  Canvas shapes{};
-  Canvas texts{};  ///< lies over the shapes
+  Canvas shapes{}, backings{}, symbols{}, texts{};  ///< from bottom to top: a label hides lines, but no symbol
+  std::vector<Rect> disks{};                        ///< of numbers and violations, which no number may cover
   std::vector<std::pair<Rect, Color>> tints{};
   std::vector<Wall> walls{};
   std::vector<Label> labels{};
@@ -47,11 +53,7 @@ struct Sheet {
   }
   /// The part of the page that is drawn.
   [[nodiscard]] Range shown() const { return {times.along.low, std::min(times.along.high, times.revealed)}; }
-  /// Whether the mark is a role or a fact that the reader is asked to fill in.
-  [[nodiscard]] bool is_blank(const Mark& mark) const {
-    const Tone tone = mark.style.tone;
-    return area.options.blank && (tone == Tone::role || tone == Tone::decision || tone == Tone::harm);
-  }
+  [[nodiscard]] bool is_blank(const Mark& mark) const { return lane_engine::is_blank(mark, area.options); }
 };
 
 /// Tints, the time axis, the lanes with their names, and the walls of partitions.

@@ -27,6 +27,14 @@ bool can_be_level(const ArrowMark& arrow, Instant step, const std::vector<std::v
          std::ranges::all_of(during(events.back()), is_with_send);
 }
 
+/// Whether the arrow is lost, and a delivered one of its broadcast would run on through its cross.
+bool is_lost_under_longer(const ArrowMark& arrow, const Bundle& bundle, const std::vector<ArrowMark>& arrows) {
+  return arrow.fate == Fate::lost && std::ranges::any_of(bundle, [&](Index index) {
+           const auto [low, high] = std::minmax(arrows[index].from, arrows[index].to);
+           return arrows[index].fate == Fate::delivered && low < arrow.to && arrow.to < high;
+         });
+}
+
 }  // namespace
 
 std::vector<Step> steps_of(const LanePanel& panel) {
@@ -46,11 +54,12 @@ std::vector<Step> steps_of(const LanePanel& panel) {
     sort_stably(bundle, {}, [&](Index arrow) { return arrows[arrow].ended; });
     for (const Index index : bundle) {
       const ArrowMark& arrow = arrows[index];
-      is_level[index] = can_be_level(arrow, shared.at, events, is_level);
+      const bool can_end_here = can_be_level(arrow, shared.at, events, is_level);
+      is_level[index] = can_end_here && !is_lost_under_longer(arrow, bundle, arrows);
       if (is_level[index])
         shared.ended.push_back(index);
       else
-        ends.push_back({std::max(arrow.ended, shared.at), none, {}, {index}});
+        ends.push_back({can_end_here ? shared.at : std::max(arrow.ended, shared.at), none, {}, {index}});
       if (is_level[index] || is_broadcast)
         shared.sent.push_back(index);
       else

@@ -1,6 +1,8 @@
 // A title shrinks before it wraps, because every line that it takes is lost to the panels.
 #include "tools/render/diagrams/layout/page_text.hpp"
 
+#include <numeric>
+
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/output/text_metrics.hpp"
@@ -27,19 +29,41 @@ void add_paragraph(DrawnPanel& block, const std::string& text, const TextStyle& 
 }
 
 /// An entry that is not revealed yet keeps its space.
-void add_entries(DrawnPanel& block, const std::vector<Mark>& entries, double size, const ViewOptions& options) {
+void add_entries(DrawnPanel& block, std::span<const Mark> entries, double size, const ViewOptions& options) {
   const Theme& look = theme(options.theme);
   for (const Mark& entry : entries) {
     DrawnPanel text{.width = block.width - number_width};
     text.canvas.set_classes(classes_of("label", entry));
-    paint_number(text.canvas, {-number_width, size * 1.25 / 2}, entry.entry, look.ink, look);
+    paint_number(text.canvas, {number_size / 2 - number_width, size * 1.25 / 2}, entry.entry, look.ink, look);
     add_paragraph(text, entry.text, {size, look.ink, true});
     if (entry.entry <= options.entries_revealed && !entry.is_hidden) {
       block.canvas.add(text.canvas, {number_width, block.height});
       block.alt += fmt::format("{}{}. {}.", block.alt.empty() ? "" : " ", entry.entry, entry.text);
     }
-    block.height += text.height + 1;
+    block.height += std::max(text.height, number_size) + 1;
   }
+}
+
+/// In rows, with `gap` between them. The columns share the width in proportion to their longest texts.
+DrawnPanel entry_grid(std::span<const Mark> entries, double width, std::size_t columns, double size, double gap,
+                      const ViewOptions& options) {
+  constexpr double column_gap = 8;
+  std::vector<double> widths(columns);
+  for (std::size_t i = 0; i < entries.size(); ++i)
+    widths[i % columns] = std::max(widths[i % columns], text_width(entries[i].text, size, true) + 2 * number_width);
+  const double scale = (width + column_gap) / std::accumulate(widths.begin(), widths.end(), 0.0);
+  DrawnPanel grid{.width = width};
+  Point corner;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    if (i > 0 && i % columns == 0) corner = {0, grid.height + gap};
+    DrawnPanel cell{.width = std::max(widths[i % columns] * scale - column_gap, 2 * number_width)};
+    add_entries(cell, entries.subspan(i, 1), size, options);
+    grid.canvas.add(cell.canvas, corner);
+    grid.height = std::max(grid.height, corner.y + cell.height);
+    grid.alt += cell.alt + " ";
+    corner.x += cell.width + column_gap;
+  }
+  return grid;
 }
 
 double size_for_one_line(const std::string& text, double width, double largest, double smallest) {
@@ -87,6 +111,21 @@ DrawnPanel draw_heading(const Scene& scene, const std::string& page_number, doub
   if (scene.is_frame) block.height = std::max(block.height, options.above == 0 ? 47.0 : 30.0);  // panels stay in place
   add_paragraph(block, joined(scene.caption, kSeparator), {9.5, look.muted});
   return block;
+}
+
+DrawnPanel draw_captions(std::span<const Mark> captions, double width, double height, const ViewOptions& options) {
+  constexpr double column_width_min = 120;
+  DrawnPanel best;
+  if (captions.empty()) return best;
+  for (const double size : {entry_size, entry_size - 1, label_size}) {
+    const double gap = width < 2 * column_width_min ? 4 * (size - label_size) : 0;
+    best = entry_grid(captions, width, 1, size, gap, options);
+    for (std::size_t columns = 2; static_cast<double>(columns) * column_width_min <= width; ++columns)
+      if (DrawnPanel grid = entry_grid(captions, width, columns, size, gap, options); grid.height < best.height)
+        best = std::move(grid);
+    if (best.height <= height) break;
+  }
+  return best;
 }
 
 DrawnPanel draw_part_title(const Part& part, double width, const ViewOptions& options) {

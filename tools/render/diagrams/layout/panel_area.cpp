@@ -47,7 +47,7 @@ Paint paint_of(Style style, const Theme& theme) {
     }
     case Tone::request:
     case Tone::reply: {
-      const MessageLook& message = theme.message(style.variant, false);
+      const MessageLook& message = theme.message(style.variant);
       return filled(message.line, message.text);
     }
     case Tone::plain:
@@ -57,11 +57,15 @@ Paint paint_of(Style style, const Theme& theme) {
   return {{theme.header_fill, theme.header_stroke, 0.6}, theme.ink, theme.ink, theme.ink};
 }
 
-void paint_number(Canvas& canvas, Point left, std::size_t number, const Color& color, const Theme& theme) {
-  constexpr double size = 12;
-  const Point center{left.x + size / 2, left.y};
-  canvas.shape("circle", center, size, {color, ""}, "", {kTextLeast, color});
+void paint_number(Canvas& canvas, Point center, std::size_t number, const Color& color, const Theme& theme) {
+  canvas.shape("circle", center, number_size, {color, ""}, "", {kTextLeast, color});
   canvas.text(center, std::to_string(number), {kTextLeast, readable_on(color, theme), true});
+}
+
+void paint_event_number(Canvas& canvas, Point center, const Mark& mark, const Theme& theme) {
+  canvas.set_classes(classes_of("number", mark));
+  canvas.shape("circle", center, number_size + 1.5, {theme.background, ""}, "", {kTextLeast, theme.ink});
+  paint_number(canvas, center, mark.entry, theme.ink, theme);
 }
 
 std::string classes_of(std::string_view kind, const Mark& mark) {

@@ -13,6 +13,7 @@ namespace orrery::diagrams {
 inline constexpr double label_size = 9;
 inline constexpr double label_line = 10.5;  ///< the height of a line of that size
 inline constexpr double entry_size = 11;    ///< of a numbered text
+inline constexpr double number_size = 12;   ///< of the disk around a number
 inline constexpr double number_width = 15;  ///< before such a text
 
 struct PanelArea {
@@ -51,7 +52,9 @@ struct Paint {
 [[nodiscard]] Paint paint_of(Style style, const Theme& theme);
 
 /// The number of an entry, in a disk of this color.
-void paint_number(Canvas& canvas, Point left, std::size_t number, const Color& color, const Theme& theme);
+void paint_number(Canvas& canvas, Point center, std::size_t number, const Color& color, const Theme& theme);
+/// The number of a mark whose caption stands in the margin. Its SVG class is "number".
+void paint_event_number(Canvas& canvas, Point center, const Mark& mark, const Theme& theme);
 
 /// The SVG classes of a mark, for Canvas::set_classes(): "arrow r12 r15" stands for the records 12 and 15.
 [[nodiscard]] std::string classes_of(std::string_view kind, const Mark& mark);

@@ -1,5 +1,5 @@
 // The palettes of the diagrams. Colours are those of Okabe and Ito, which colour-blind readers can tell apart, and
-// shape always repeats colour: a role has a width, a reply is thinner than its request, a loss is dashed. The print
+// shape always repeats colour: a role has a width, a reply is dashed, a loss has a cross. The print
 // theme uses greys alone: fill, outline, arrow head and darkness carry what colour carries elsewhere.
 #pragma once
 
@@ -29,7 +29,6 @@ struct RoleLook {
 struct MessageLook {
   Color line;
   Color text;
-  double width = 1.6;
   std::string head = "normal";  // a Graphviz arrow shape
 };
 
@@ -43,18 +42,15 @@ struct Theme {
   Color background, ink, muted, grid;
   Color header_fill, header_stroke;
   Color cut, cut_text;
-  std::array<Color, 2> band;  // alternating groups of a partition
-  Color down_fill, down_stroke, paused_fill, paused_stroke;
+  Color down_stroke, paused_fill, paused_stroke;
   Color fact, operation;
   Color violation, violation_fill, violation_text;
   std::array<RoleLook, 4> roles;                       // in the order of RoleStyle
-  std::array<std::array<MessageLook, 2>, 6> families;  // [family modulo 6][0 request, 1 reply]
+  std::array<MessageLook, 6> families;
   std::array<OwnerLook, 12> owners;                    // neighbours in this list differ in darkness too
 
   [[nodiscard]] const RoleLook& role(RoleStyle style) const { return roles.at(static_cast<std::size_t>(style)); }
-  [[nodiscard]] const MessageLook& message(std::size_t family, bool reply) const {
-    return families.at(family % families.size()).at(reply ? 1 : 0);
-  }
+  [[nodiscard]] const MessageLook& message(std::size_t family) const { return families.at(family % families.size()); }
   [[nodiscard]] const OwnerLook& owner(std::size_t rank) const { return owners.at(rank % owners.size()); }
 };
 

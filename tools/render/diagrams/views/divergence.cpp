@@ -52,7 +52,7 @@ class DivergingRun {
     if (const Index lane = panel.lane_of(node_.value_or(none));
         side_.present && lane != none && window.contains(side_.time))
       panel.points.push_back(
-          {{.text = "first difference", .style = {Tone::harm}, .detail = required, .is_highlighted = true},
+          {{.text = "first difference", .style = {Tone::strong}, .detail = required, .is_highlighted = true},
            lane,
            {side_.time},
            Symbol::circle});

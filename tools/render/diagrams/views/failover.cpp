@@ -137,7 +137,7 @@ class FailoverLanes {
       if (fact == nullptr || fact->type != spec_.missed || record.node != handover.watcher ||
           !panel_.window.contains(record.time) || fact->body.member(spec_.whom) != input_.name(handover.lost))
         continue;
-      const Mark mark{.style = {Tone::harm}, .records = {index}, .legend = "missed heartbeat"};
+      const Mark mark{.style = {Tone::strong}, .records = {index}, .legend = "missed heartbeat"};
       panel_.points.push_back({mark, lane, {record.time, index}, Symbol::circle});
     }
   }

@@ -200,7 +200,7 @@ class LockLanes {
     add_status_overlays(panel_, input_.model, lane);
     for (const Index refusal : refusals_[node])
       panel_.points.push_back(
-          {{fact_at(refusal)->label, {Tone::harm}, {refusal}}, lane, {record(refusal).time, refusal}, Symbol::dot});
+          {{fact_at(refusal)->label, {Tone::decision}, {refusal}}, lane, {record(refusal).time, refusal}, Symbol::dot});
   }
 
   /// Whether the message extended a lease, which explains why a bar is longer than that.
@@ -302,7 +302,7 @@ class LockLanes {
 
   /// Its text is empty if the holder released the lock.
   [[nodiscard]] Mark reason_for_end(const Interval& grant, Index end) const {
-    Mark mark{grant.last_words, {Tone::harm}, {end}};
+    Mark mark{grant.last_words, {Tone::decision}, {end}};
     if (!mark.text.empty()) return mark;
     const std::string& holder = grant.whom;
     for (const Index index : records_of_event(input_, grant.to, grant.to_event)) {
@@ -329,7 +329,7 @@ class LockLanes {
     }
     if (const Index end = bar.to.record;
         end != none && !kind(interval).wants && !interval.last_words.empty() && panel_.window.contains(interval.to))
-      panel_.points.push_back({{interval.last_words, {Tone::harm}, {end}}, lane, bar.to, Symbol::text});
+      panel_.points.push_back({{interval.last_words, {Tone::decision}, {end}}, lane, bar.to, Symbol::text});
   }
 
   void add_wait(Index lane, const Interval& wait) {

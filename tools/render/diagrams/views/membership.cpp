@@ -48,6 +48,7 @@ void add_member_lane(LanePanel& panel, const ViewInput& input, std::size_t node,
   std::map<TraceTime, TraceTime> gaps{{input.model.end, input.model.end}};  // the end of each, by its start
   for (const StatusSpan& status : input.model.statuses)
     if (status.node == node) gaps[status.from] = status.to;
+  if (gaps.size() == 1) panel.lanes[lane].name.detail = 1;  // a node that always runs may go if space is short
   for (const auto& [face, start, end] : absences) {
     if (face->node != node) continue;
     const Mark mark{face->role + " (no member)", {Tone::muted}, {face->record}, 1, face->role};
