@@ -391,8 +391,8 @@ TEST_CASE("a named key walks clockwise to its replicas, and skips further points
   REQUIRE(panel.walks.size() == 1);
   std::string stops;
   for (const RingPanel::Position& stop : panel.walks[0].stops)
-    stops += fmt::format("{}n{} ", stop.mark.text, stop.mark.node);
-  CHECK(stops == "1n0 ×n0 2n1 ");
+    stops += fmt::format("{}n{} ", stop.is_hollow ? "×" : "", stop.mark.node);
+  CHECK(stops == "n0 ×n0 n1 ");
   CHECK(std::ranges::count(draw_ring_circle(panel, theme(ThemeName::light), 300, 300).canvas.texts(), "y",
                            &DrawnText::text) == 1);
 }

@@ -34,8 +34,7 @@ class RingMarks {
   RingMarks(const ViewInput& input, const RingHistory& history, const RingChange& change)
       : input_(input), history_(history), change_(change), after_(change.after), moved_(change.moved_keys()) {}
 
-  RingPanel panel(const std::vector<std::string>& walked) && {
-    constexpr std::size_t walks_max = 3;
+  RingPanel panel(const std::vector<std::string>& walked, bool are_named) && {
     add_ring();
     if (change_.is_comparison)
       add_line(fmt::format("{} of {} differ", moved_.size(), grouped_keys(after_.keys.size())), Tone::harm);
@@ -43,13 +42,18 @@ class RingMarks {
       add_change_summary(*change_.before);
     else
       add_line(grouped_keys(after_.key_count()));
+    if (are_named) {
+      panel_.summary.resize(1);
+      panel_.total.clear();
+    }
     add_cited_keys();
     for (const std::string& each : walked)
       if (const auto key = std::ranges::find(after_.keys, each, &RingState::Key::name);
-          key != after_.keys.end() && panel_.walks.size() < walks_max && !input_.options.blank)
-        add_walk(*key);
+          key != after_.keys.end() && !input_.options.blank)
+        add_walk(*key, are_named);
+    if (are_named) label_walked_tokens();
     add_sample_lines();
-    if (!input_.options.blank && !after_.loads.empty()) add_loads();
+    if (!are_named && !input_.options.blank && !after_.loads.empty()) add_loads();
     Mark& first = panel_.summary.front();
     first.detail = required;
     const std::vector<TraceRecord>& records = input_.run.trace.records;
@@ -122,11 +126,11 @@ class RingMarks {
   }
 
   /// With its zone, and whether it is down: "n1 (east, down)".
-  [[nodiscard]] std::string name(Index node) const {
+  [[nodiscard]] std::string name(Index node, bool with_zone = true) const {
     if (!is_node(node)) return plain_name(node);
     const TraceTime time = input_.run.trace.records[after_.record].time;
     std::vector<std::string> notes;
-    if (const std::string& zone = input_.model.nodes[node].zone; !zone.empty()) notes.push_back(zone);
+    if (const std::string& zone = input_.model.nodes[node].zone; with_zone && !zone.empty()) notes.push_back(zone);
     if (std::ranges::any_of(input_.model.statuses, [&](const StatusSpan& span) {
           return span.node == node && span.status != NodeStatus::paused && span.from <= time && time < span.to;
         }))
@@ -195,7 +199,7 @@ class RingMarks {
       panel_.total.push_back({{fmt::format("{} {}", tools::grouped(keys), what), {tone}}, keys});
     };
     add_segment(moved - std::min(*needless, moved), "had to move", Tone::strong);
-    add_segment(*needless, "moved between the other nodes", Tone::harm);
+    add_segment(*needless, "moved between the other nodes", *needless > 0 ? Tone::harm : Tone::plain);
     add_segment(among - moved, "stayed", Tone::muted);
   }
 
@@ -211,34 +215,61 @@ class RingMarks {
       key.push_back(change_.is_comparison ? "outer arc: owner at " + reporter_of(*change_.before)
                                           : "outer arc: old owner");
     if (std::ranges::any_of(panel_.tokens, &RingPanel::Position::is_hollow)) key.emplace_back("hollow: removed");
+    if (std::ranges::any_of(panel_.walks, [](const RingPanel::Walk& walk) {
+          return std::ranges::any_of(walk.stops, &RingPanel::Position::is_hollow);
+        }))
+      key.emplace_back("×: skipped");
     if (!key.empty()) add_line(joined(key, "; "), Tone::muted);
   }
 
-  void add_walk(const RingState::Key& key) {
+  void add_walk(const RingState::Key& key, bool is_named) {
     constexpr std::size_t skipped_max = 4;
     std::vector<Index> holders{key.owner};
     holders.insert(holders.end(), key.replicas.begin(), key.replicas.end());
     std::vector<std::string> names(holders.size());
-    std::ranges::transform(holders, names.begin(), [this](Index holder) { return name(holder); });
+    std::ranges::transform(holders, names.begin(), [&](Index holder) { return name(holder, !is_named); });
     RingPanel::Walk walk{{{key.name, {is_cited(key) ? Tone::harm : Tone::strong}}, turns_of(key.at)}};
-    const std::vector<RingState::Token>& tokens = after_.tokens;
-    const auto first =
-        static_cast<std::size_t>(std::ranges::lower_bound(tokens, key.at, {}, &RingState::Token::at) - tokens.begin());
+    const std::vector<RingPanel::Position>& tokens = panel_.tokens;  // with those that were removed
+    const auto first = static_cast<std::size_t>(
+        std::ranges::lower_bound(tokens, walk.key.at, {}, &RingPanel::Position::at) - tokens.begin());
     for (std::size_t i = 0; i < tokens.size() && std::ranges::count(holders, none) < std::ssize(holders); ++i) {
-      const RingState::Token& token = tokens[(first + i) % tokens.size()];
-      const auto holder = std::ranges::find(holders, token.owner);
-      const bool is_skipped = holder == holders.end();
-      walk.stops.push_back({owned(token.owner, is_skipped ? "×" : std::to_string(holder - holders.begin() + 1)),
-                            turns_of(token.at), is_skipped});
+      const RingPanel::Position& token = tokens[(first + i) % tokens.size()];
+      if (token.is_hollow && i > 0) continue;  // only the first one was the key's owner
+      const auto holder =
+          std::ranges::find(holders, token.mark.style, [this](Index each) { return owned(each).style; });
+      const bool is_skipped = token.is_hollow || holder == holders.end();
+      walk.stops.push_back({token.mark, token.at, is_skipped});
       if (!is_skipped) *holder = none;
     }
     if (walk.stops.size() > holders.size() + skipped_max)
       std::erase_if(walk.stops, [](const auto& stop) { return stop.is_hollow; });
-    const bool skips = std::ranges::any_of(walk.stops, &RingPanel::Position::is_hollow);
-    if (!key.replicas.empty() || !is_cited(key))
-      add_line(fmt::format("{} {} {}{}", key.name, key.replicas.empty() ? "belongs to" : "is stored on", joined(names),
-                           skips ? "; × is skipped" : ""));
+    const auto old = moved_.find(key.name);
+    if (!key.replicas.empty())
+      add_line(fmt::format("{} is stored on {}", key.name, joined(names)));
+    else if (!is_cited(key) && old != moved_.end() && !change_.is_comparison)
+      add_line(fmt::format("{} moved from {} to {}", key.name, plain_name(old->second), names.front()));
+    else if (!is_cited(key))
+      add_line(fmt::format("{} belongs to {}", key.name, names.front()));
     if (key.has_position && !walk.stops.empty()) panel_.walks.push_back(std::move(walk));
+  }
+
+  /// Tokens name their zones. Of many, only those on a walk keep their labels, and one of each other owner.
+  void label_walked_tokens() {
+    constexpr std::size_t labels_max = 16;
+    std::set<double> labeled;
+    std::set<Style> owners;
+    for (const RingPanel::Walk& walk : panel_.walks)
+      for (const RingPanel::Position& stop : walk.stops) {
+        labeled.insert(stop.at);
+        owners.insert(stop.mark.style);
+      }
+    for (RingPanel::Position& token : panel_.tokens) {
+      Mark& mark = token.mark;
+      if (panel_.tokens.size() > labels_max && !owners.insert(mark.style).second && !labeled.contains(token.at))
+        mark.text.clear();
+      else if (mark.node != none && !input_.model.nodes[mark.node].zone.empty())
+        mark.text += " · " + input_.model.nodes[mark.node].zone;
+    }
   }
 
   [[nodiscard]] std::uint64_t replicas_on(const RingState& state, Index node) const {
@@ -316,14 +347,19 @@ class RingMarks {
 
 }  // namespace
 
-std::vector<std::string> keys_to_walk(const ViewInput& input, const RingChange& change) {
+std::vector<std::string> keys_named_by(std::string_view entry, const RingState& state) {
+  const std::string pattern(entry.substr(0, find_unquoted(entry, ":")));
+  std::vector<std::string> names;
+  for (const RingState::Key& key : state.keys)
+    if (has_word(pattern, key.name)) names.push_back(key.name);
+  return names;
+}
+
+std::vector<std::string> example_keys(const ViewInput& input, const RingChange& change) {
+  constexpr std::size_t cited_max = 3;
   std::vector<std::string> names;
   for (const RingState::Key& key : change.after.keys)
-    if (is_cited_key(input, change.after, key) ||
-        std::ranges::any_of(input.options.show, [&](const std::string& entry) {
-          return has_word(entry.substr(0, find_unquoted(entry, ":")), key.name);
-        }))
-      names.push_back(key.name);
+    if (names.size() < cited_max && is_cited_key(input, change.after, key)) names.push_back(key.name);
   // A key with two replicas on one node is the best example, and then one that moved.
   const auto interest = [moved = change.moved_keys()](const RingState::Key& each) {
     std::set<Index> holders(each.replicas.begin(), each.replicas.end());
@@ -336,8 +372,8 @@ std::vector<std::string> keys_to_walk(const ViewInput& input, const RingChange& 
 }
 
 RingPanel ring_panel(const ViewInput& input, const RingHistory& history, const RingChange& change,
-                     const std::vector<std::string>& walked) {
-  return RingMarks(input, history, change).panel(walked);
+                     const std::vector<std::string>& walked, bool are_named) {
+  return RingMarks(input, history, change).panel(walked, are_named);
 }
 
 GridPanel ring_key_table(const ViewInput& input, const RingHistory& history, const RingChange& change) {

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/render/diagrams/scene/ring_states.hpp"
@@ -10,13 +11,17 @@
 
 namespace orrery::diagrams {
 
-/// The keys whose walks explain a change: those that the violation cites, or else one example that has replicas.
-[[nodiscard]] std::vector<std::string> keys_to_walk(const ViewInput& input, const RingChange& change);
+/// The keys of the ring that an entry of `show` names.
+[[nodiscard]] std::vector<std::string> keys_named_by(std::string_view entry, const RingState& state);
 
-/// The ring after the change, with what moved if there is a state before it. The first few of `walked` that the ring
-/// lists get a label, and their walk to their replicas.
+/// The keys whose walks explain a change that the author names none for: the first few that the violation cites, or
+/// else one example that has replicas.
+[[nodiscard]] std::vector<std::string> example_keys(const ViewInput& input, const RingChange& change);
+
+/// The ring after the change, with what moved if there is a state before it. Each of `walked` that the ring lists gets
+/// a label, and its walk to its replicas. If they `are_named` by the author, they replace the statistics.
 [[nodiscard]] RingPanel ring_panel(const ViewInput& input, const RingHistory& history, const RingChange& change,
-                                   const std::vector<std::string>& walked = {});
+                                   const std::vector<std::string>& walked = {}, bool are_named = false);
 
 /// For a ring whose positions are unknown: a row of keys for each owner. Those that a violation cites come first, and
 /// then those that moved.

@@ -19,7 +19,7 @@ struct RingPanel {
     double at = 0;
     bool is_hollow = false;  ///< a token that was removed, or that a walk skips
   };
-  /// Clockwise from a key to its replicas. `stops` are the tokens on the way, and those of replicas have their numbers.
+  /// Clockwise from a key to its replicas. `stops` are the tokens on the way.
   struct Walk {
     Position key;
     std::vector<Position> stops{};
@@ -43,7 +43,9 @@ struct RingPanel {
   /// These three are in clockwise order. Only tokens and moved keys show their text, and only if all of them fit.
   std::vector<Position> tokens{}, keys{}, moved_keys{};
   std::vector<Walk> walks{};
-  std::vector<Mark> summary{};  ///< lines of text; the first is large
+  /// Beside the ring. The key of a walk or a token may have the number of one.
+  std::vector<Mark> captions{};
+  std::vector<Mark> summary{};  ///< lines of text; without captions, the first is large
   Bar total{};                  ///< below them, at full width: what became of all keys
   Mark loads_title{};
   std::vector<Load> loads{};  ///< if space is short, those whose names have the highest `detail` are omitted
@@ -59,7 +61,8 @@ inline void visit_marks(RingPanel& panel, const MarkVisitor& visit) {
     visit(walk.key.mark);
     visit_all(walk.stops);
   }
-  for (Mark& line : panel.summary) visit(line);
+  for (auto* lines : {&panel.captions, &panel.summary})
+    for (Mark& line : *lines) visit(line);
   visit_all(panel.total);
   visit(panel.loads_title);
   for (RingPanel::Load& load : panel.loads) {

@@ -1,9 +1,11 @@
 // The labels determine the radius: first those of the tokens are tried, then one name for each owner, then none.
+// The keys of walks are labeled in each case.
 #include "tools/render/diagrams/state/ring_circle.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "algorithms/process/sorting.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
@@ -21,7 +23,7 @@ constexpr double ring_label_gap = ring_band / 2 + 13;
 constexpr double ring_bare_margin = ring_outer_arc + 2;  ///< around a ring without labels
 constexpr double ring_radius_min = 36;
 constexpr double ring_radius_max = 130;
-constexpr double ring_stop = 11;       ///< the diameter of a walk's stop
+constexpr double ring_stop = 8;        ///< the diameter of a walk's stop
 constexpr std::size_t ring_many = 60;  ///< more keys are small dots, and more tokens have no ticks
 
 RingLabels visible_labels(RingLabels labels) {
@@ -30,7 +32,7 @@ RingLabels visible_labels(RingLabels labels) {
   return labels;
 }
 
-/// Each owner's name, at the middle of its longest arc.
+/// Each owner's name, at the middle of its longest arc, and the tokens that have a number.
 RingLabels owner_labels(const RingPanel& panel) {
   std::map<Style, const RingPanel::Arc*> longest;
   for (const auto* arcs : {&panel.arcs, &panel.previous_arcs})
@@ -39,12 +41,38 @@ RingLabels owner_labels(const RingPanel& panel) {
           best == nullptr || (!arc.mark.text.empty() && arc.turns > best->turns))
         best = &arc;
   RingLabels labels;
+  std::ranges::copy_if(panel.tokens, std::back_inserter(labels),
+                       [](const auto& token) { return token.mark.is_numbered; });
   for (const auto& [style, arc] : longest) labels.push_back({arc->mark, std::fmod(arc->from + arc->turns / 2, 1.0)});
-  sort_stably(labels, {}, &RingPanel::Position::at);
   return labels;
 }
 
-double ring_label_width(const RingPanel::Position& label) { return text_width(label.mark.text, kTextLeast, true) + 2; }
+double ring_label_size(const Mark& mark) { return mark.is_numbered ? entry_size - 1 : kTextLeast; }
+double ring_label_height(const RingPanel::Position& label) {
+  return label.mark.is_numbered ? number_width : label_line;
+}
+double ring_label_width(const RingPanel::Position& label) {
+  return text_width(label.mark.text, ring_label_size(label.mark), true) + 2 +
+         (label.mark.is_numbered ? number_width : 0);
+}
+
+/// For each walk, the first track inside the ring on which it meets no earlier walk.
+std::vector<std::size_t> walk_tracks(const std::vector<RingPanel::Walk>& walks) {
+  constexpr double stop_turns = 0.04;  // the space that a stop may need
+  const auto reaches = [&](const RingPanel::Walk& walk, const RingPanel::Walk& other) {
+    const auto turns_to = [&](double at) { return std::fmod(at - walk.key.at + 1, 1.0); };
+    const double stops = stop_turns * static_cast<double>(walk.stops.size());
+    return turns_to(other.key.at) < turns_to(walk.stops.back().at) + stops;
+  };
+  std::vector<std::size_t> tracks;
+  for (const RingPanel::Walk& walk : walks) {
+    std::set<std::size_t> taken;
+    for (std::size_t i = 0; i < tracks.size(); ++i)
+      if (reaches(walk, walks[i]) || reaches(walks[i], walk)) taken.insert(tracks[i]);
+    for (tracks.push_back(0); taken.contains(tracks.back());) ++tracks.back();
+  }
+  return tracks;
+}
 
 /// Rectangles that touch a circle around (0, 0) from outside (`side` 1) or inside (-1), each near its label's position.
 /// Nullopt if some overlap.
@@ -53,7 +81,7 @@ std::optional<std::vector<Rect>> ring_label_rects(const RingLabels& labels, doub
   const auto extent = [&](const RingPanel::Position& label) {
     const Circular at = circular(label.at);
     return std::min(ring_label_width(label) / std::max(std::abs(at.cosine), 0.01),
-                    label_line / std::max(std::abs(at.sine), 0.01));
+                    ring_label_height(label) / std::max(std::abs(at.sine), 0.01));
   };
   if (static_cast<double>(labels.size()) * label_line > radians_per_turn * radius) return std::nullopt;
   for (const double slack : {1.0, 1.1, 1.25, 1.45, 1.7}) {
@@ -70,8 +98,9 @@ std::optional<std::vector<Rect>> ring_label_rects(const RingLabels& labels, doub
     for (std::size_t i = 0; i < labels.size(); ++i) {
       const Circular at = circular((*angles)[i]);
       const double width = ring_label_width(labels[i]);
-      const Rect rect = around({at.sine * (radius + side * width / 2), -at.cosine * (radius + side * label_line / 2)},
-                               width, label_line - 1);
+      const double height = ring_label_height(labels[i]);
+      const Rect rect =
+          around({at.sine * (radius + side * width / 2), -at.cosine * (radius + side * height / 2)}, width, height - 1);
       if (std::ranges::any_of(rects, [&](const Rect& other) { return overlap(rect, other); })) break;
       rects.push_back(rect);
     }
@@ -94,23 +123,24 @@ class RingCircle {
       for (const RingPanel::Position& token : panel_.tokens) draw_token(token);
     draw_labels(labels, rects, radius_ + ring_band / 2, true);
 
-    // Inside the ring are the walks and the names of their keys, or else the names of the moved keys.
-    RingLabels named;
-    double inner = radius_ - ring_band / 2;
-    for (const RingPanel::Walk& walk : panel_.walks)
-      if (!walk.key.mark.is_hidden && inner > 4 * ring_stop) {
-        inner -= ring_stop + 5;
-        draw_walk(walk, inner + ring_stop / 2);
-        named.push_back(walk.key);
-      }
-    sort_stably(named, {}, &RingPanel::Position::at);
-    const bool has_walks = !named.empty();
-    if (!has_walks) named = visible_labels(panel_.moved_keys);
-    if (const auto inside = ring_label_rects(named, inner - (has_walks ? 4 : 10), -1))
-      draw_labels(named, *inside, radius_ - ring_band / 4, has_walks);
-    const double dot = panel_.keys.size() + panel_.moved_keys.size() > ring_many ? 3.2 : 6;
+    const std::vector<std::size_t> tracks = walk_tracks(panel_.walks);
+    const double inner = radius_ - ring_band / 2;
+    for (std::size_t i = 0; i < tracks.size(); ++i) {
+      const double pitch = std::min(13.0, inner * 0.7 / static_cast<double>(std::ranges::max(tracks) + 1));
+      if (!panel_.walks[i].key.mark.is_hidden)
+        draw_walk(panel_.walks[i], inner - pitch * static_cast<double>(tracks[i] + 1));
+    }
+    constexpr std::size_t moved_max = 12;  // the lines to more names would cross
+    const RingLabels moved =
+        tracks.empty() && panel_.moved_keys.size() <= moved_max ? visible_labels(panel_.moved_keys) : RingLabels();
+    if (const auto inside = ring_label_rects(moved, inner - 10, -1))
+      draw_labels(moved, *inside, radius_ - ring_band / 4, false);
+    const std::size_t keys = panel_.keys.size() + panel_.moved_keys.size();
+    const bool are_keys_numbered = !tracks.empty() && panel_.walks.front().key.mark.is_numbered;
+    const double dot = keys > (are_keys_numbered ? ring_many / 2 : ring_many) ? 3.2 : 6;
     draw_keys(panel_.keys, dot, {"", theme_.background, dot / 12});
     draw_keys(panel_.moved_keys, dot * 1.35, {"", theme_.ink, dot / 4});
+    for (const RingPanel::Walk& walk : panel_.walks) draw_keys({walk.key}, 7, {"", theme_.background, 0.8});
     return std::move(canvas_);
   }
 
@@ -145,8 +175,10 @@ class RingCircle {
   void draw_walk(const RingPanel::Walk& walk, double radius) {
     const double stop_turns = ring_stop / radians_per_turn / radius;
     double from = walk.key.at;
+    canvas_.set_classes(classes_of("walk", walk.key.mark));
+    canvas_.line({on_circle({}, radius_ + ring_band / 2, from), on_circle({}, radius, from)}, {theme_.ink, 1.2});
     for (const RingPanel::Position& stop : walk.stops) {
-      const double at = std::max(stop.at + (stop.at < walk.key.at ? 1 : 0), from + stop_turns);
+      const double at = std::max(stop.at + (stop.at < walk.key.at ? 1 : 0), from + 1.4 * stop_turns);
       const Paint paint = paint_of(stop.mark.style, theme_);
       canvas_.set_classes(classes_of("walk", stop.mark));
       canvas_.curve(arc_points({}, radius, from, std::min(at - stop_turns / 2 - from, 1.0)),
@@ -154,8 +186,8 @@ class RingCircle {
       canvas_.line({on_circle({}, radius_ - ring_band / 2, stop.at), on_circle({}, radius + ring_stop / 2, at)},
                    {paint.line, 1});
       canvas_.shape("circle", on_circle({}, radius, at), ring_stop,
-                    {stop.is_hollow ? theme_.background : paint.line, paint.line}, stop.mark.text,
-                    {kTextLeast, stop.is_hollow ? paint.text : paint.text_inside, true});
+                    {stop.is_hollow ? theme_.background : paint.line, paint.line}, stop.is_hollow ? "×" : "",
+                    {kTextLeast, paint.text});
       from = at + stop_turns / 2;
     }
   }
@@ -169,7 +201,13 @@ class RingCircle {
       canvas_.line({anchor, {std::clamp(anchor.x, rect.left, rect.right), std::clamp(anchor.y, rect.top, rect.bottom)}},
                    {theme_.muted, 0.5});
       const Color color = is_bold ? paint_of(mark.style, theme_).text : theme_.ink;
-      canvas_.text(rect.center(), mark.text, {kTextLeast, mark.is_highlighted ? theme_.violation : color, is_bold});
+      // The number is on the side of the ring.
+      const double side = !mark.is_numbered ? 0 : rect.center().x < anchor.x ? 1 : -1;
+      canvas_.text({rect.center().x - side * number_width / 2, rect.center().y}, mark.text,
+                   {ring_label_size(mark), mark.is_highlighted ? theme_.violation : color, is_bold});
+      if (mark.is_numbered)
+        paint_event_number(canvas_, {rect.center().x + side * (rect.width() - number_size) / 2, rect.center().y}, mark,
+                           theme_);
     }
   }
 
@@ -201,10 +239,19 @@ double ring_height_min() { return 2 * (ring_radius_min + ring_bare_margin); }
 
 DrawnPanel draw_ring_circle(const RingPanel& panel, const Theme& theme, double width, double height) {
   DrawnPanel drawn{.width = width};
-  for (const RingLabels& labels : {visible_labels(panel.tokens), visible_labels(owner_labels(panel)), RingLabels()}) {
+  std::vector<RingLabels> choices{panel.tokens, owner_labels(panel), {}};
+  for (RingLabels& labels : choices) {
+    for (const RingPanel::Walk& walk : panel.walks) labels.push_back(walk.key);
+    labels = visible_labels(std::move(labels));
+    sort_stably(labels, {}, &RingPanel::Position::at);
+  }
+  choices.emplace_back();
+  for (const RingLabels& labels : choices) {
     double widest = 0;
     for (const RingPanel::Position& label : labels) widest = std::max(widest, ring_label_width(label));
-    const double margin = labels.empty() ? ring_bare_margin : ring_label_gap + label_line;
+    const double margin = labels.empty()
+                              ? ring_bare_margin
+                              : ring_label_gap + ring_label_height(std::ranges::max(labels, {}, ring_label_height));
     const double radius = std::min({ring_radius_max, width / 2 - ring_label_gap - widest, height / 2 - margin});
     if (radius < ring_radius_min && !labels.empty()) continue;
     const double used = std::max(radius, ring_radius_min);

@@ -1,5 +1,5 @@
-// Draws the ring of a RingPanel: a band in the colors of its owners, with keys on it, the names of tokens or owners
-// outside it, and the walks of keys or the names of moved keys inside.
+// Draws the ring of a RingPanel: a band in the colors of its owners, with keys on it. Outside it are the names of
+// tokens or owners and of walked keys. Inside are the walks, or else the names of moved keys.
 #pragma once
 
 #include "tools/render/diagrams/layout/panel_area.hpp"

@@ -1,10 +1,11 @@
-// Lays out a ring and its numbers: the summary, the bar of all keys, and a bar for each node. The numbers stand beside
-// the ring in a wide area, and below it otherwise.
+// Lays out a ring and its numbers: the captions, the summary, the bar of all keys, and a bar for each node. The numbers
+// stand beside the ring in a wide area, and below it otherwise.
 #include <algorithm>
 
 #include <fmt/format.h>
 
 #include "algorithms/process/sorting.hpp"
+#include "tools/render/diagrams/layout/page_text.hpp"
 #include "tools/render/diagrams/output/text_metrics.hpp"
 #include "tools/render/diagrams/state/mark_paint.hpp"
 #include "tools/render/diagrams/state/ring_circle.hpp"
@@ -23,10 +24,15 @@ std::uint64_t keys_in(const RingPanel::Bar& bar) {
 /// Draws from the top down.
 class RingNumbers {
  public:
-  RingNumbers(const Theme& theme, double width) : theme_(theme), drawn_{.width = width} {}
+  RingNumbers(const PanelArea& area, double width)
+      : options_(area.options), theme_(area.theme), drawn_{.width = width} {}
 
   DrawnPanel draw(const RingPanel& panel, double height) && {
-    for (const Mark& line : panel.summary) draw_line(line, &line == &panel.summary.front());
+    if (!panel.captions.empty()) {
+      drawn_ = draw_captions(panel.captions, drawn_.width, height * (panel.loads.empty() ? 0.6 : 0.3), options_);
+      drawn_.height += 8;
+    }
+    for (const Mark& line : panel.summary) draw_line(line, panel.captions.empty() && &line == &panel.summary.front());
     draw_total(panel.total);
     draw_loads(panel.loads_title, panel.loads, height);
     return std::move(drawn_);
@@ -144,6 +150,7 @@ class RingNumbers {
     }
   }
 
+  const ViewOptions& options_;
   const Theme& theme_;
   DrawnPanel drawn_;
 };
@@ -152,13 +159,15 @@ class RingNumbers {
 
 std::vector<DrawnPanel> draw_panel(const RingPanel& panel, const PanelArea& area) {
   const double height = area.height - area.reserved;
-  if (panel.arcs.empty()) return {RingNumbers(area.theme, area.width).draw(panel, height)};
+  if (panel.arcs.empty()) return {RingNumbers(area, area.width).draw(panel, height)};
 
   const bool is_beside = area.width > 1.4 * height && !(panel.summary.empty() && panel.loads.empty());
-  const double ring_width = is_beside ? std::min(area.width * 0.54, height + 90) : area.width;
+  const double ring_width = !is_beside            ? area.width
+                            : panel.loads.empty() ? area.width * 0.66
+                                                  : std::min(area.width * 0.54, height + 90);
   const double numbers_left = is_beside ? ring_width + 8 : 0;
   const double numbers_height = is_beside ? height : std::min(height / 2, height - ring_height_min());
-  const DrawnPanel numbers = RingNumbers(area.theme, area.width - numbers_left).draw(panel, numbers_height);
+  const DrawnPanel numbers = RingNumbers(area, area.width - numbers_left).draw(panel, numbers_height);
   DrawnPanel page = draw_ring_circle(panel, area.theme, ring_width, is_beside ? height : height - numbers.height);
   const double numbers_top = is_beside ? std::max(0.0, (page.height - numbers.height) / 2) : page.height;
   page.canvas.add(numbers.canvas, {numbers_left, numbers_top});

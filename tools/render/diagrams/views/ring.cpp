@@ -1,14 +1,19 @@
 // A hash ring before and after a change, the keys that moved, and each node's load. Each change is one scene. Paper has
 // space for both rings; a slide shows the new one, with the old owners as an outer arc.
 #include <algorithm>
+#include <map>
+#include <ranges>
 #include <stdexcept>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "tools/render/diagrams/scene/remarks.hpp"
 #include "tools/render/diagrams/scene/ring_marks.hpp"
+#include "tools/render/events/show.hpp"
 #include "tools/render/events/state_records.hpp"
 #include "tools/render/events/text.hpp"
+#include "tools/render/events/wording.hpp"
 
 namespace orrery::diagrams {
 
@@ -79,20 +84,68 @@ std::string ring_headline(const ViewInput& input, const RingChange& change) {
   return fmt::format("{}: {}", time_text(report.time), change.after.change.empty() ? "a change" : change.after.change);
 }
 
-/// The last part has the summary. `walked` names the keys whose walks are drawn.
+/// The keys that each numbered key event names. Entries about keys match the same event, so their captions and their
+/// order tell them apart.
+std::map<std::size_t, std::vector<std::string>> keys_by_number(const ViewInput& input, const RingState& state) {
+  std::map<std::size_t, std::vector<std::string>> keys;
+  for (const std::string& entry : input.options.show) {
+    const std::optional<KeyEvent> own = ShowEntry(entry).key_event(input.graph, input.window);
+    const auto key = std::ranges::find_if(input.key_events, [&](const KeyEvent& each) {
+      return own && each.number > 0 && !keys.contains(each.number) && each.event == own->event &&
+             each.caption == own->caption;
+    });
+    if (input.has_entries && key != input.key_events.end()) keys[key->number] = keys_named_by(entry, state);
+  }
+  return keys;
+}
+
+bool is_operation(const ViewInput& input, const KeyEvent& key) {
+  return input.graph.is(key.event, Event::Kind::invoke) || input.graph.is(key.event, Event::Kind::result);
+}
+
+/// The number of an entry stands at the keys that it names, or else at a token of the node that it is about.
+void add_caption(RingPanel& panel, const ViewInput& input, const KeyEvent& key, const std::vector<std::string>& keys) {
+  Mark& caption = panel.captions.emplace_back(input.entry_mark(key));
+  if (key.caption.empty() && !keys.empty() && !is_operation(input, key)) caption.text = joined(keys);
+  const auto number = [&](Mark& mark) {
+    if (std::exchange(mark.is_numbered, true)) return;
+    mark.entry = key.number;
+    mark.records = caption.records;
+  };
+  for (RingPanel::Walk& walk : panel.walks)
+    if (std::ranges::count(keys, walk.key.mark.text) > 0) number(walk.key.mark);
+  const auto token = std::ranges::find_if(panel.tokens, [&](const RingPanel::Position& each) {
+    const Index node = each.mark.node;
+    return node != none && !each.mark.text.empty() && !each.mark.is_numbered &&
+           (is_operation(input, key) ? has_word(text_of(input.graph, key.event), input.name(node)) : key.node == node);
+  });
+  if (keys.empty() && token != panel.tokens.end()) number(token->mark);
+}
+
+/// The last part has the captions and the summary.
 std::vector<Part> ring_parts(const ViewInput& input, const RingHistory& history, const RingChange& change,
-                             const std::vector<std::string>& walked) {
+                             const std::vector<KeyEvent>& entries) {
   const ViewOptions& options = input.options;
-  RingPanel after = ring_panel(input, history, change, walked);
+  std::map<std::size_t, std::vector<std::string>> keys = keys_by_number(input, change.after);
+  std::vector<std::string> walked;
+  for (const std::string& name : keys | std::views::values | std::views::join)
+    if (std::ranges::count(walked, name) == 0) walked.push_back(name);
+  const bool are_named = !walked.empty();
+  if (!are_named) walked = example_keys(input, change);
+  RingPanel after = ring_panel(input, history, change, walked, are_named);
+  for (const KeyEvent& key : entries) add_caption(after, input, key, keys[key.number]);
   if (change.after.tokens.empty() && !change.after.keys.empty())
     return {{ring_key_table(input, history, change), "", 0.55}, {std::move(after), "", 0.45}};
   if (!change.before || change.is_comparison || change.before->tokens.empty() || options.after_only ||
       options.build > 1 || options.size == PageSize::slide)
     return {{std::move(after)}};
-  RingPanel before = ring_panel(input, history, {.after = *change.before}, walked);
+  RingPanel before = ring_panel(input, history, {.after = *change.before}, walked, are_named);
+  for (const KeyEvent& key : entries) add_caption(before, input, key, keys[key.number]);
+  before.captions.clear();
   before.summary.clear();
   before.loads.clear();
   RingPanel numbers;
+  std::swap(numbers.captions, after.captions);
   std::swap(numbers.summary, after.summary);
   std::swap(numbers.total, after.total);
   std::swap(numbers.loads_title, after.loads_title);
@@ -167,20 +220,21 @@ std::vector<Scene> ring_scenes(const ViewInput& input) {
     }
     const Instant at = instant_of(reports[i]);
     Scene scene = scene_for(input, input.window);
-    // An entry belongs to the change that follows it.
+    std::vector<KeyEvent> entries;  // each belongs to the change that follows it
     for (const KeyEvent& key : input.key_events)
       if (input.has_entries && key.number > 0 && (i == last || key.at <= at) &&
           (i == first || key.at > instant_of(reports[i - 1])))
-        scene.entries.push_back(input.entry_mark(key));
-    if (input.has_entries && scene.entries.empty() && !is_build) continue;
+        entries.push_back(key);
+    if (input.has_entries && entries.empty() && !is_build) continue;
     if (i < last) scene.violation.reset();
     scene.headline = is_build && !change.before ? "Before" : ring_headline(input, change);
     if (change.before && !change.is_comparison && reports.size() > 2)
       scene.headline += fmt::format(" (change {} of {})", i, reports.size() - 1);
+    if (!entries.empty() && !is_build && change.before) scene.caption.push_back(std::exchange(scene.headline, ""));
     if (!change.after.about.empty()) scene.caption.push_back(ring_description(change.after));
     scene.caption.push_back(ring_rule(change.after));
 
-    scene.parts = ring_parts(input, history, change, keys_to_walk(input, change));
+    scene.parts = ring_parts(input, history, change, entries);
     scene.is_frame = is_build;
     add_ring_events(scene, input, reports[i], i == first ? Instant{-1} : instant_of(reports[i - 1]),
                     i == last ? Instant{kNever} : at);
