@@ -175,6 +175,9 @@ test('first diagrams', python, args: [files('tools/report/runs/first_diagram_tes
 test('the subjects of diagrams', python, args: [files('tools/render/diagrams/show_test.py'), orrery],
   suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
 
+test('the numbers of diagrams', python, args: [files('tools/render/diagrams/numbers_test.py'), orrery],
+  suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
+
 test('diagrams against traces', python, args: [files('tools/render/diagrams/svg_against_trace_test.py'), orrery],
   suite: 'unit', timeout: test_time, workdir: meson.project_source_root())
 

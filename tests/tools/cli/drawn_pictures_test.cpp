@@ -177,7 +177,7 @@ TEST_CASE("run --diagram matches draw: two variants, and the consequences of a v
   CHECK(orrery({"draw", file, "--set", "draw.show=null", "-o", folder.at("draw.dot")}).status == 0);
   const std::string dot = read_file(folder.at("run.dot")).value_or("");
   CHECK(dot == read_file(folder.at("draw.dot")).value_or("none"));
-  CHECK(has(dot, "0 to 112 ms, including the consequences of the violation"));
+  CHECK(has(dot, "0 to 103 ms, including the consequences of the violation"));
   CHECK_FALSE(has(dot, "the whole run of"));
 }
 
