@@ -1,5 +1,4 @@
-// In rows, a caption heads a section and every event keeps its own label. On a time axis there is no margin, so the
-// caption takes the place of the first label.
+// In rows, a caption heads a section. On a time axis it goes to the margin, and its number to the first event.
 #include "tools/render/diagrams/scene/entry_marks.hpp"
 
 #include <algorithm>

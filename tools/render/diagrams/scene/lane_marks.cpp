@@ -44,8 +44,8 @@ void tint_downtime(LanePanel& panel, const RunModel& model, const FaultSpan& fau
 
 std::pair<Style, Symbol> look_of(const EventGraph& graph, Index event) {
   const auto* const changed = std::get_if<StatusChanged>(&graph.record(event).what);
-  if (is_refusal(graph, event) || (changed != nullptr && changed->status == NodeStatus::halted))
-    return {{Tone::harm}, Symbol::dot};
+  if (changed != nullptr && changed->status == NodeStatus::halted) return {{Tone::harm}, Symbol::dot};
+  if (is_refusal(graph, event)) return {{Tone::decision}, Symbol::dot};
   if (const auto* const fact = std::get_if<FactObserved>(&graph.record(event).what)) {
     if (fact->significance == Significance::routine) return {{}, Symbol::dot};
     return {{fact->significance == Significance::harm ? Tone::harm : Tone::decision}, Symbol::dot};
@@ -189,7 +189,7 @@ void add_key_events(LanePanel& panel, const ViewInput& input, const std::vector<
 
 ArrowMark arrow_of(const RunModel& model, const Flight& flight, Index from_lane, Index to_lane) {
   const TraceMessageType& type = model.types[flight.type];
-  const Style style = flight.refusal ? Style{Tone::harm} : Style{type.reply ? Tone::reply : Tone::request, type.family};
+  const Style style{type.reply ? Tone::reply : Tone::request, type.family};
   ArrowMark arrow{{flight.label, style, {flight.record}}, from_lane,  to_lane, {flight.sent, flight.record},
                   {flight.ended, flight.end_record},      flight.fate};
   if (flight.copy) arrow.mark.text += " (duplicate)";

@@ -39,7 +39,8 @@ void add_log_strips(LanePanel& panel, const ViewInput& input) {
   for (const ArrowMark& arrow : panel.arrows) {
     if (arrow.fate == Fate::delivered)
       drawn.emplace(records[arrow.ended.record].event, panel.lanes[arrow.to].name.node);
-    if (arrow.mark.entry > 0 && arrow.mark.style.tone == Tone::harm) comparisons.insert(arrow.sent.record);
+    const auto* const sent = std::get_if<Sent>(&records[arrow.sent.record].what);
+    if (arrow.mark.entry > 0 && sent != nullptr && sent->refusal) comparisons.insert(arrow.sent.record);
   }
   for (const KeyEvent& key : input.key_events) {
     if (key.event != none && !key.is_implied) drawn.emplace(input.graph.record(key.event).event, key.node);
