@@ -257,6 +257,7 @@ NodeId suspected_backend(const Message& fact) {
        .about = "time from when a backend crashes, pauses or is partitioned from most balancers, until health checks "
                 "mark it down, a balancer ejects it or skips it after `max_fails`, or a monitor finds it unreachable",
        .kind = Kind::delay,
+       .role = "backends",
        .whose = MeasureSpec::Subject::failed,
        .title = "detection time",
        .reports = {{&type_of<HealthChanged>(), marked_down},

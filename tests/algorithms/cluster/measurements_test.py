@@ -84,6 +84,18 @@ class AgainstTheTrace(ClusterTest):
         self.check("cluster.false_suspicions", [len(reported)])
         self.assertEqual(self.measured["cluster.detection"]["samples"], 0)
 
+    def test_only_a_backend_awaits_detection(self) -> None:
+        for node in ("n1", "c1"):
+            self.run_traced({}, faults=[{"at": "3s", "crash": node, "for": "5s"}])
+            self.assertEqual(self.measured["cluster.detection"]["samples"], 0, node)
+
+    def test_a_balancer_that_restarts_balances_again(self) -> None:
+        self.run_traced({"preset": "nginx-1"}, faults=[{"at": "3s", "crash": "n1", "for": "5s"}])
+        printed = subprocess.run([ORRERY, "run", "s.json"], cwd=self.directory, capture_output=True, text=True,
+                                 check=False).stdout
+        self.assertIn("n1 crashes", printed)
+        self.assertNotIn("there has been no", printed)
+
     def test_believing_a_failing_health_endpoint_is_no_false_suspicion(self) -> None:
         self.assertTrue(reports(self.run_traced({}, per_node={"b1": {"errors": {"share": 1, "affects": "checks"}}})))
         self.check("cluster.false_suspicions", [0])
