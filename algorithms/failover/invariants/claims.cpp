@@ -297,6 +297,8 @@ void FailoverJudge::judge_fact(const Step& step, Ghost& ghost, const Message& fa
   } else if (const auto* agreed = fact.as<Agreed>()) {
     ghost.shards[agreed->shard].agreed[step.node] = agreed->epoch;
     if (step.world.up(agreed->of)) reach(verdicts, Claim::false_alarm);
+  } else if (const auto* restart = fact.as<RestartAgreed>()) {
+    ghost.shards[restart->shard].agreed[step.node] = restart->epoch;
   } else if (const auto* elected = fact.as<Elected>()) {
     judge_election(step, ghost, *elected, verdicts);
   } else if (const auto* fenced = fact.as<FencingEnded>()) {

@@ -35,6 +35,13 @@ struct Agreed {
   Duration silent{};  ///< time since the last sign of a serving primary
   ORRERY_DESCRIBE(Agreed, of, shard, epoch, monitors, silent);
 };
+/// The monitor knows that a quorum has heard the primary restart. It needs a new epoch, but nobody considers it dead.
+struct RestartAgreed {
+  NodeId of = no_node;
+  Shard shard = 0;
+  Epoch epoch{};
+  ORRERY_DESCRIBE(RestartAgreed, of, shard, epoch);
+};
 
 /// A monitor casts its one vote of the epoch.
 struct Voted {

@@ -115,6 +115,8 @@ void Monitor::look_at_agreement(Context& context, ShardView& view) {
     if (opinion.epoch == view.config.epoch && context.now() - opinion.heard <= options().dead_after) ++monitors;
   if (!rules().is_quorum(monitors, *config_)) return;
   view.agreed = true;
+  if (may_resume(view))
+    return context.observe(RestartAgreed{view.config.primary, view.config.shard, view.config.epoch});
   context.observe(
       Agreed{view.config.primary, view.config.shard, view.config.epoch, monitors, context.now() - view.served});
 }

@@ -137,6 +137,14 @@ TEST_CASE("failovers are promotions, and detection is counted from the fault") {
   }
 }
 
+TEST_CASE("a primary that restarts before the timeout is neither detected nor a false alarm") {
+  const sim::RunResult result = run_fault(sentinel_5s, R"("crash": "n1", "for": "2s")", R"("seed": 1)");
+  CHECK(result.measurements.at("failover.false_alarms").occurrences.empty());
+  const auto& detections = result.measurements.at("failover.detection").occurrences;
+  REQUIRE(detections.size() == 1);
+  CHECK(detections.front().state == sim::SampleState::abandoned);
+}
+
 TEST_CASE("without suspect_after, dead_after must be longer than a heartbeat") {
   CHECK_THROWS_WITH((void)run_fault(R"("preset": "patroni-3", "dead_after": "5s")", crash_for_good, R"("seed": 1)"),
                     doctest::Contains("dead_after"));
