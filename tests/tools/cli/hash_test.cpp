@@ -272,6 +272,7 @@ d        r2          Up     Normal  1 MiB   ?     4611686018427387904
     return orrery(words, many_keys());
   };
   const Ran ran = hash(text, {});
+  CHECK(ran.err.contains("c is Leaving, but counts as a full owner"));
   const auto report = nlohmann::json::parse(hash(text, {"--json"}).out);
   REQUIRE(report["nodes"].size() == 4);
   const auto lines = cells_of(ran.out);

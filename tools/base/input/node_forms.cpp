@@ -67,7 +67,14 @@ double weight_of(const std::string& place, std::string_view text) {
                                                                        : "not a number"));
 }
 
-/// Parses `NAME@ZONE=WEIGHT`. The weight may also follow a space, as in ketama's server lists, or a colon and a space.
+/// Whether it is twemproxy's `HOST:PORT:WEIGHT`.
+bool has_port_and_weight(std::string_view word) {
+  const std::vector<std::string_view> parts = sim::parts_of(word, ':');
+  return parts.size() == 3 && !parts[0].empty() && is_number(parts[1]) && is_number(parts[2]);
+}
+
+/// Parses `NAME@ZONE=WEIGHT`. The weight may also follow a space, as in ketama's server lists, a colon and a space, or
+/// a port and a colon.
 hashing::Member node_of_word(std::string_view option, std::string_view word) {
   const std::string place = fmt::format("{} {}", option, word);
   hashing::Member node;
@@ -79,6 +86,9 @@ hashing::Member node_of_word(std::string_view option, std::string_view word) {
     node.weight = weight_of(place, rest.substr(blank + 1));
     rest = trimmed(rest.substr(0, blank));
     if (rest.ends_with(':')) rest.remove_suffix(1);
+  } else if (has_port_and_weight(rest)) {
+    node.weight = weight_of(place, rest.substr(rest.rfind(':') + 1));
+    rest = rest.substr(0, rest.rfind(':'));
   }
   const std::string name = unquoted(rest);
   rest = name;

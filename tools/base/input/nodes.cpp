@@ -182,6 +182,10 @@ TokenOwners tokens_of(Console& console, const std::string& file) {
     TokenOwner& owner = owners.try_emplace(std::string(words.front()), TokenOwner{datacenter, *rack, {}}).first->second;
     if (owner.datacenter != datacenter || owner.rack != *rack)
       throw refusal(fmt::format("an earlier line has {} in another rack or datacenter", words.front()));
+    const auto change = std::ranges::find_first_of(words, std::array{"Joining", "Leaving", "Moving"});
+    if (owner.tokens.empty() && change != words.end())
+      write_notes(console, shown_name(file),
+                  {fmt::format("{} is {}, but counts as a full owner of its tokens", words.front(), *change)});
     owner.tokens.push_back(*token);
   }
   if (owners.empty())

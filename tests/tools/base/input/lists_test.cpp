@@ -84,6 +84,13 @@ TEST_CASE("headers, remarks and comments are no nodes") {
   CHECK(placed_on("@" + folder.write("nodes", "server=1\ntotal=1\n")) == placed_on("server,total"));
 }
 
+TEST_CASE("twemproxy's servers have their weights after their ports") {
+  const Folder folder;
+  const std::string right = placed_on("10.0.0.1:11211=1,10.0.0.1:11212=3");
+  CHECK(placed_on("10.0.0.1:11211:1,10.0.0.1:11212:3") == right);
+  CHECK(placed_on("@" + folder.write("n.yml", "servers:\n - 10.0.0.1:11211:1\n - 10.0.0.1:11212:3\n")) == right);
+}
+
 TEST_CASE("the name of a file is no node") {
   CHECK(has(why_no_nodes(file("nodes.csv")), "write @" + file("nodes.csv")));
 }
