@@ -158,7 +158,7 @@ void list_workloads(ObligationCollector& run) {
 // --- Scripts
 
 std::string ending_text(const RunState::OperationState& state) {
-  if (state.has_succeeded) return "changed nothing, because it asked for what was already so";
+  if (state.has_succeeded) return "changed nothing, as when it asks for what is already so";
   if (!state.done) return "was still open when the run ended";
   if (state.outcome == Outcome::unknown) return "ended as unknown: it timed out, or its client went down";
   return state.result.empty() ? "failed" : "failed: " + state.result;

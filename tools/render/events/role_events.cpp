@@ -123,6 +123,12 @@ class RoleFinder {
   void take_status(Index event) {
     const NodeStatus status = std::get<StatusChanged>(graph_.record(event).what).status;
     if (status == NodeStatus::crashed || status == NodeStatus::halted) leave_role(event);
+    // A node that restarts in the state that it had reports no change.
+    NodeRoles& node = nodes_[graph_.events[event].node];
+    if (status != NodeStatus::up || node.current != none || node.last > event || !is_leadership(node.last)) return;
+    node.current = node.last;
+    ++leaders_;
+    vacant_since_ = none;
   }
 
   void take_role(Index event) {
