@@ -65,7 +65,7 @@ void LeaseServerChecker::on_start(const NodeStep& step, const StepSettings& sett
   // Without its disk, or with a clock that does not advance, a server cannot tell two boots apart.
   if (std::exchange(booted_, step.inputs.wall) == step.inputs.wall || survived == Lsn{}) boot_.reset();
   earlier_boot_ = boot_;
-  acknowledged_ = {};
+  acknowledged_ = Progress();
   appended_ = durable_ = survived;
   const bool recovers = settings.is_alone && settings.is_persistent && settings.has_steady_clocks;
   if (recovers && state_of_server(step).role == ServerRole::primary) check_recovered(step);
