@@ -18,7 +18,6 @@
 #include "algorithms/process/enum_names.hpp"
 #include "algorithms/process/needs.hpp"
 #include "sim/language/words.hpp"
-#include "sim/plan/needs.hpp"
 #include "sim/scenario/guarded_json.hpp"
 #include "tools/base/console/failure.hpp"
 #include "tools/base/console/interrupt.hpp"
@@ -35,6 +34,7 @@
 #include "tools/cli/commands/command.hpp"
 #include "tools/engine/executor/run_here.hpp"
 #include "tools/engine/executor/worker_pool.hpp"
+#include "tools/engine/fuzz/mutant_swarms.hpp"
 #include "tools/engine/replay/origin.hpp"
 #include "tools/engine/verdict/record.hpp"
 #include "tools/engine/verdict/record_json.hpp"
@@ -80,48 +80,18 @@ std::vector<sim::StrategyKind> strategies_of(const MutantsOptions& options) {
   return kinds;
 }
 
-/// The `system.kind` that a scenario sets, or inherits through up to `depth` levels of `extends`; empty if none.
-std::string kind_of(const std::filesystem::path& file, int depth = 8) {
-  const Json root = scenario::guarded_json(read_plain(located(file)).text);
-  if (!root.is_object()) return {};
-  if (const auto system = root.find("system"); system != root.end() && system->is_object())
-    if (const auto own = system->find("kind"); own != system->end() && own->is_string()) return own->get<std::string>();
-  std::string kind;
-  for (const Json& base : root.value("extends", Json())) {
-    if (!base.is_string() || depth == 0) continue;
-    if (std::string inherited = kind_of(file.parent_path() / base.get<std::string>(), depth - 1); !inherited.empty())
-      kind = std::move(inherited);
-  }
-  return kind;
-}
-
-/// The swarms in which mutants are looked for where no file is named, by kind: of each topic those that its parts have,
-/// *-chaos.json and chaos-KIND.json, then the one of all, chaos-full.json or else chaos.json.
+/// The swarms in which mutants are looked for where no file is named, by system.
 std::map<std::string, std::vector<std::string>> chaos_files() {
-  std::vector<std::filesystem::path> parts;
-  std::vector<std::filesystem::path> wholes;
   std::error_code none;
   std::vector<std::filesystem::path> topics{"scenarios"};
   for (const auto& topic : std::filesystem::directory_iterator(located("scenarios"), none))
     if (topic.is_directory()) topics.push_back("scenarios" / topic.path().filename());
-  for (const std::filesystem::path& topic : topics) {
-    const std::filesystem::path full = topic / "chaos-full.json";
-    wholes.push_back(std::filesystem::exists(located(full)) ? full : topic / "chaos.json");
-    for (const auto& file : std::filesystem::directory_iterator(located(topic), none)) {
-      const std::filesystem::path path = topic / file.path().filename();
-      const std::string name = path.filename().string();
-      if (name.ends_with("-chaos.json") || name == fmt::format("chaos-{}.json", kind_of(path))) parts.push_back(path);
-    }
-  }
-  std::ranges::sort(parts);
-  // A scenario that inherits its system is a special case of its base, so it comes later.
-  std::ranges::stable_partition(parts, [](const std::filesystem::path& file) { return !kind_of(file, 0).empty(); });
-  std::ranges::sort(wholes);
-  std::map<std::string, std::vector<std::string>> files;
-  for (const auto& all : {parts, wholes})
-    for (const std::filesystem::path& file : all)
-      if (const std::string kind = kind_of(file); !kind.empty()) files[kind].push_back(file.string());
-  return files;
+  std::vector<std::string> files;
+  for (const std::filesystem::path& topic : topics)
+    for (const auto& file : std::filesystem::directory_iterator(located(topic), none))
+      files.push_back((topic / file.path().filename()).string());
+  return swarm_files(std::move(files),
+                     [](const std::string& file) { return std::optional(read_plain(located(file)).text); });
 }
 
 /// Where mutants are looked for.
@@ -203,16 +173,6 @@ std::vector<scenario::Scenario> load_with(const Target& target, const MutantsOpt
 
 bool wanted(const MutantsOptions& options, const std::string& mutant) {
   return options.mutants.empty() || sim::contains(options.mutants, mutant);
-}
-
-/// Whether one of the scenarios has what the mutant needs, and checks the property that it violates.
-bool can_detect(const std::vector<scenario::Scenario>& scenarios, const MutantSpec& mutant) {
-  return std::ranges::any_of(scenarios, [&](const scenario::Scenario& each) {
-    if (!sim::has_what_it_needs(each.plan, mutant.needs)) return false;
-    if (mutant.breaks == linearizable_claim.name) return each.plan.linearizable;
-    return std::ranges::none_of(
-        each.plan.claims, [&](const sim::ClaimSetup& setup) { return setup.name == mutant.breaks && setup.ignored; });
-  });
 }
 
 /// Whether the mutant belongs to a part of the system whose own swarms are searched, too.

@@ -18,6 +18,7 @@ fuzz_sources = files(
   'migration/journals.cpp',
   'migration/reports.cpp',
   'minimize.cpp',
+  'mutant_swarms.cpp',
   'program_digest.cpp',
   'recheck.cpp',
   'regressions.cpp',
