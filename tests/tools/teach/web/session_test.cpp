@@ -307,6 +307,49 @@ TEST_CASE("a liveness property still pending at a violation is not reported as p
   CHECK(status == "not judged");
 }
 
+TEST_CASE("a changed run is saved without the questions of the original, and keeps its digest") {
+  Session session(catalog());
+  Json ending;
+  const Json run = opened_changed(session, {{"crash", "n3"}, {"permanent", true}}, ending);
+  const auto saved = ask(session, {{"do", "save"}, {"run", run["run"]}})["text"].get<std::string>();
+  const sim::Plan plan = scenario::load("saved.json", saved, catalog()).front();
+  CHECK(plan.questions.empty());
+  const sim::RunResult result = sim::run(plan, plan.seed);
+  CHECK(result.as_expected);
+  CHECK(ending["digest"] == to_string(result.digest));
+}
+
+TEST_CASE("why a property was violated: its evidence, then the fault and what it cites") {
+  Session session(catalog());
+  Json ending;
+  const Json run = opened(session, {{"text", text_of("scenarios/locking/gc-pause.json")}, {"point", 1}}, ending);
+  const Json why = ask(session, {{"do", "why"}, {"run", run["run"]}, {"violation", true}});
+  CHECK(why["sentence"] == "storage: " + ending["violation"]["evidence"].get<std::string>());
+  CHECK(why["told"].dump().contains("c1 is paused"));
+}
+
+TEST_CASE("the search for a seeded bug leaves a run that passes for a swarm test's seed that fails") {
+  Session session(catalog());
+  const char* const swarm = "scenarios/raft/chaos.json";
+  static_cast<void>(ask(session, {{"do", "files"}, {"files", {{swarm, text_of(swarm)}}}}));
+  Json ending;
+  const Json calm = opened(session,
+                           {{"text", R"({"name": "Calm", "duration": "1s", "system": {"kind": "raft", "nodes": 3}})"},
+                            {"mutants", {"raft.no_uptodate_check"}}},
+                           ending);
+  REQUIRE(ending["outcome"] == "pass");
+  Json search;
+  do {
+    search = ask(session, {{"do", "find_bug"}, {"run", calm["run"]}});
+    REQUIRE(search.value("tried", 100) < 100);
+  } while (!search.contains("found"));
+  Json found = search["found"];
+  REQUIRE(found["file"] == swarm);
+  found["text"] = text_of(swarm);
+  static_cast<void>(opened(session, found, ending));
+  CHECK(ending["outcome"] == "violation");
+}
+
 TEST_CASE("a request that cannot be answered gets an explanation") {
   Session session(catalog());
   CHECK(ask(session, {{"do", "moment"}, {"run", 7}})["error"] == "run: there is no run with this number");

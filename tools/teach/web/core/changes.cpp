@@ -1,6 +1,7 @@
 // Steps execute in order, so a change is inserted after the steps that had completed when the user made it.
 #include "tools/teach/web/core/changes.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <utility>
 
@@ -27,6 +28,18 @@ std::string text_with(const scenario::Scenario& scenario, std::span<const Change
   for (; own < written.size(); ++own) steps.push_back(written[own]);
   document["steps"] = std::move(steps);
   return tools::formatted(scenario.file, document.dump());
+}
+
+std::string without_lesson(const std::string& text, const Timeline& timeline) {
+  Json document = scenario::parse_json(text);
+  const Json draw = document.value("draw", Json());
+  for (const char* key : {"teach", "ask", "expect", "draw"}) document.erase(key);
+  if (draw.contains("view")) document["draw"] = {{"view", draw["view"]}};
+  const sim::Plan& plan = timeline.plan();
+  const auto& ending = timeline.ending();
+  if (ending && ending->violation && std::ranges::count(plan.expect.violates, ending->violation->claim) > 0)
+    document["expect"] = {{"violates", ending->violation->claim}};
+  return tools::formatted(plan.file, document.dump());
 }
 
 }  // namespace orrery::web

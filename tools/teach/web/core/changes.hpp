@@ -10,6 +10,7 @@
 
 #include "algorithms/process/types.hpp"
 #include "sim/scenario/load.hpp"
+#include "tools/teach/web/core/timeline.hpp"
 
 namespace orrery::web {
 
@@ -25,5 +26,9 @@ struct Change {
 /// Returns the scenario as a self-contained, canonically formatted file with the changes inserted among its steps.
 /// REQUIRES: `changes` are in execution order.
 [[nodiscard]] std::string text_with(const scenario::Scenario& scenario, std::span<const Change> changes);
+
+/// Removes from the scenario of `timeline` what holds only for its author's run: questions, expectations, and the
+/// captions and range of its diagram. An expected violation stays if the run still ends in it.
+[[nodiscard]] std::string without_lesson(const std::string& text, const Timeline& timeline);
 
 }  // namespace orrery::web

@@ -15,7 +15,7 @@ struct Explanation {
     Index happening = nowhere;  ///< where to look for it
     std::string text;
   };
-  std::vector<Index> causes;  ///< as causes_of() has them
+  std::vector<Index> causes;  ///< the events to highlight
   /// The first line describes the event. Its causes and the messages lost since follow in chronological order.
   std::vector<Line> told;
 };

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
@@ -213,6 +214,14 @@ Json standing_json(const trace::Intervals& intervals, std::uint64_t event) {
   return list;
 }
 
+/// The state of the ring before the last change up to this event, or null.
+const trace::JsonText* previous_ring(const Account& account, Index happening) {
+  const trace::JsonText* const current = account.ring_at(happening);
+  const auto events = std::views::iota(Index{0}, happening + 1);
+  const Index change = *std::ranges::partition_point(events, [&](Index at) { return account.ring_at(at) != current; });
+  return change == 0 ? nullptr : account.ring_at(change - 1);
+}
+
 /// If the scenario specifies every step, the step in progress comes before any action that the user takes now.
 std::uint32_t steps_begun(const Timeline& timeline, std::uint32_t stop) {
   return timeline.stops()[stop].steps + (timeline.plan().steps_only && stop > 0 ? 1 : 0);
@@ -241,7 +250,11 @@ Json moment_json(Timeline& timeline, const Showing& showing, std::uint32_t stop)
   const Happening& last = timeline.account().happenings()[happening];
   if (last.node != no_node) moment["node"] = last.node.value;
   moment["standing"] = standing_json(timeline.account().intervals(), stops[stop].event);
-  if (const trace::JsonText* ring = timeline.account().ring_at(happening)) moment["ring"] = ring->parse();
+  if (const trace::JsonText* ring = timeline.account().ring_at(happening)) {
+    moment["ring"] = ring->parse();
+    if (const trace::JsonText* old = previous_ring(timeline.account(), happening))
+      moment["ring"]["before"] = old->parse();
+  }
   return moment;
 }
 

@@ -23,6 +23,7 @@
 #include "tools/teach/web/core/futures.hpp"
 #include "tools/teach/web/core/moment.hpp"
 #include "tools/teach/web/core/questions.hpp"
+#include "tools/teach/web/core/violation.hpp"
 #include "tools/teach/web/core/words.hpp"
 
 namespace orrery::web {
@@ -60,6 +61,11 @@ std::vector<Change> changes_of(const Json& request) {
     changes.push_back(
         {Duration(each.at("at").get<std::int64_t>()), each.value("steps", std::uint32_t{0}), each.at("action")});
   return changes;
+}
+
+/// Whether the request asks for another run than the one that the scenario's author saw.
+bool is_altered(const Json& request) {
+  return request.contains("seed") || !request.value("mutants", Json::array()).empty() || !changes_of(request).empty();
 }
 
 /// The next or previous notable event, relative to the current position.
@@ -119,8 +125,13 @@ Json go_on(Timeline& timeline, std::size_t& records_sent, std::uint32_t events) 
   return json;
 }
 
-Json why(Timeline& timeline, const Json& request) {
+Explanation explanation_for(Timeline& timeline, const Json& request) {
   const Account& account = timeline.account();
+  if (request.value("violation", false)) {
+    if (!timeline.ending() || !timeline.ending()->violation || account.happenings().empty())
+      throw BadRequest("why: no event of this run has violated a property");
+    return explain_violation(timeline);
+  }
   const Index until = account.happening_at(request.value("event", std::uint64_t{0}));
   Index happening = until;
   if (request.contains("message")) {
@@ -137,7 +148,12 @@ Json why(Timeline& timeline, const Json& request) {
   std::optional<Explanation> loss;
   if (of_node && request.value("lost", false))
     loss = explain_loss(timeline, NodeId{request["node"].get<std::uint32_t>()}, scope);
-  const Explanation explanation = loss ? *loss : explain(timeline, happening, scope);
+  return loss ? *loss : explain(timeline, happening, scope);
+}
+
+Json why(Timeline& timeline, const Json& request) {
+  const Account& account = timeline.account();
+  const Explanation explanation = explanation_for(timeline, request);
   const auto place_of = [&](Index index) {
     const Happening& each = account.happenings()[index];
     return Json{{"event", each.event}, {"ns", each.at.count()}};
@@ -164,8 +180,8 @@ Json why(Timeline& timeline, const Json& request) {
 
 }  // namespace
 
-Session::Run::Run(scenario::Scenario from, std::string plain, const std::shared_ptr<const sim::Plan>& plan)
-    : scenario(std::move(from)),
+Session::Run::Run(Json request, std::string plain, const std::shared_ptr<const sim::Plan>& plan)
+    : recipe(std::move(request)),
       text(std::move(plain)),
       showing(showing_of(*plan->system)),
       timeline(plan, plan->seed, showing) {}
@@ -183,7 +199,7 @@ std::string Session::ask(std::string_view request) {
 Json Session::answer(const Json& request) {
   const auto what = request.at("do").get<std::string>();
   if (what == "files") {
-    for (const auto& [path, text] : request.at("files").items()) files_[path] = text.get<std::string>();
+    for (const auto& [path, text] : request.at("files").items()) library_.add(path, text.get<std::string>());
     return Json::object();
   }
   if (what == "open") return open(request);
@@ -205,14 +221,19 @@ Json Session::answer(const Json& request) {
     const Stop stop = timeline.stops()[stop_of(timeline, request)];
     return futures_json(timeline.plan(), run.text, stop.steps, stop.at, request.value("most", std::uint64_t{30'000}));
   }
+  if (what == "find_bug") {
+    if (!run.search) run.search.emplace(library_, run.recipe);
+    return run.search->try_next(request.value("events", std::uint64_t{1'000'000}));
+  }
   if (what == "text") return {{"text", run.text}};
+  if (what == "save") return {{"text", is_altered(run.recipe) ? without_lesson(run.text, timeline) : run.text}};
   if (what == "close") {
     runs_.erase(request["run"].get<std::uint32_t>());
     return Json::object();
   }
   throw BadRequest(
       fmt::format("\"{}\": expected one of files, open, digest, go_on, moment, node, stretch, why, futures, "
-                  "text, close",
+                  "find_bug, text, save, close",
                   what));
 }
 
@@ -222,21 +243,8 @@ Session::Run& Session::run_of(const Json& request) {
   return *run->second;
 }
 
-std::vector<scenario::Scenario> Session::load(const Json& request) const {
-  scenario::LoadOptions options;
-  options.set.emplace_back("runs", "1");
-  if (request.contains("seed")) options.set.emplace_back("seed", request["seed"].dump());
-  options.mutants = request.value("mutants", std::vector<std::string>());
-  const auto read = [&](const std::string& path) -> scenario::FileText {
-    const auto file = files_.find(path);
-    return file == files_.end() ? std::nullopt : std::optional(file->second);
-  };
-  return scenario::load_scenarios(request.value("file", std::string("scenario.json")),
-                                  request.at("text").get_ref<const std::string&>(), systems_, read, options);
-}
-
 Json Session::open(const Json& request) {
-  std::vector<scenario::Scenario> scenarios = load(request);
+  std::vector<scenario::Scenario> scenarios = library_.load(request);
   Json points = Json::array();
   for (const scenario::Scenario& each : scenarios)
     points.push_back({{"variant", each.plan.variant}, {"sweep", each.plan.sweep}});
@@ -247,11 +255,15 @@ Json Session::open(const Json& request) {
   std::string text = text_with(scenario, changes);
   if (!changes.empty()) {
     const std::string variant = scenario.plan.variant;
-    scenario = std::move(scenario::load_scenarios(scenario.file, text, systems_).front());
+    try {
+      scenario = std::move(library_.load({{"file", scenario.file}, {"text", text}}).front());
+    } catch (const scenario::BadScenario& error) {
+      throw BadRequest(fmt::format("changes: they do not fit this scenario\n{}", error.what()));
+    }
     scenario.plan.variant = variant;
   }
   const auto plan = std::make_shared<const sim::Plan>(scenario.plan);
-  auto run = std::make_unique<Run>(std::move(scenario), std::move(text), plan);
+  auto run = std::make_unique<Run>(request, std::move(text), plan);
   Json header = trace::json_of(trace::header_of(*plan, {"", plan->seed, {}, run->showing}));
   runs_[++opened_] = std::move(run);
   return {{"run", opened_},
@@ -270,7 +282,7 @@ Json Session::open(const Json& request) {
 
 Json Session::digest(const Json& request) const {
   Json list = Json::array();
-  const std::vector<scenario::Scenario> scenarios = load(request);
+  const std::vector<scenario::Scenario> scenarios = library_.load(request);
   for (std::size_t point = 0; point < scenarios.size(); ++point) {
     if (request.value("point", point) != point) continue;
     const scenario::Scenario& each = scenarios[point];

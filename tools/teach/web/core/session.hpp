@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -12,40 +13,38 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/process/system.hpp"
-#include "sim/scenario/load.hpp"
+#include "tools/teach/web/core/bug_search.hpp"
+#include "tools/teach/web/core/library.hpp"
 #include "tools/teach/web/core/timeline.hpp"
 
 namespace orrery::web {
 
-using Json = nlohmann::ordered_json;
-
 class Session {
  public:
   /// REQUIRES: the systems outlive it.
-  explicit Session(std::span<const System* const> systems) : systems_(systems) {}
+  explicit Session(std::span<const System* const> systems) : library_(systems) {}
 
   /// Returns the response to a request. Any error in the request or its scenario is returned as `{"error": "..."}`.
   [[nodiscard]] std::string ask(std::string_view request);
 
  private:
   struct Run {
-    scenario::Scenario scenario;
+    Json recipe;       ///< the request that opened it
     std::string text;  ///< the scenario with all that was changed, as one plain file
     const Showing& showing;
     Timeline timeline;
     std::size_t records_sent = 0;
+    std::optional<BugSearch> search;
 
-    Run(scenario::Scenario from, std::string plain, const std::shared_ptr<const sim::Plan>& plan);
+    Run(Json request, std::string plain, const std::shared_ptr<const sim::Plan>& plan);
   };
 
   [[nodiscard]] Json answer(const Json& request);
-  [[nodiscard]] std::vector<scenario::Scenario> load(const Json& request) const;
   [[nodiscard]] Json open(const Json& request);
   [[nodiscard]] Json digest(const Json& request) const;
   [[nodiscard]] Run& run_of(const Json& request);
 
-  std::span<const System* const> systems_;
-  std::map<std::string, std::string> files_;  // what scenarios may extend, by path
+  Library library_;
   std::map<std::uint32_t, std::unique_ptr<Run>> runs_;
   std::uint32_t opened_ = 0;
 };

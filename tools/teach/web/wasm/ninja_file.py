@@ -40,7 +40,7 @@ UNITS = {
     "lessons": ("-Oz", ["tools/teach/commands/sheets", *below(
         "tools/teach/pages", "answer_trials printed_page sheet sheet_check sheet_pictures sheet_words wording")]),
     "host": ("-Oz", ["tools/cli/wasm"]),
-    "web": ("-Os", ["tools/teach/web/core"]),
+    "web": ("-Os", ["tools/teach/web/core", "tools/engine/fuzz/mutant_swarms"]),
 }
 # These need processes, signals or hosted libraries, or are native commands. tools/cli/wasm replaces what is called.
 LEFT_OUT = [*below("algorithms/guest", "canonical_* memcached_* opendht_* shared_library turn"),
