@@ -1,6 +1,7 @@
 // Encodes a run and a point in it in the URL, so that anyone who opens the link sees the same thing.
 import type { Change } from "./contract.ts";
-import { duration } from "./format.ts";
+import { duration, time } from "./format.ts";
+import type { QuizProgress } from "./quiz.ts";
 
 export interface Address {
   /** A shipped scenario, `raft/leader-crash`. */
@@ -20,15 +21,50 @@ export interface Address {
   at?: { end: true } | { event: number } | { ns: number } | { stop: number };
 }
 
+/** The address of the run before the last change, or undefined if nothing was changed. */
+export function beforeChange(address: Address): Address | undefined {
+  return address.changes.length === 0 ? undefined : { ...address, changes: address.changes.slice(0, -1) };
+}
+
+/** The address for answering the run's questions from the beginning. */
+export function forQuestions(address: Address): Address {
+  const anew = { ...address, ask: true };
+  delete anew.at;
+  return anew;
+}
+
+/** The address without the side-by-side variant. */
+export function alone(address: Address): Address {
+  const single = { ...address };
+  delete single.beside;
+  return single;
+}
+
+/** A link that does not lead to what its sender saw. The message names the parameter. */
+export class LinkError extends Error {
+  readonly title: string;
+  readonly advice: string;
+
+  constructor(message: string, isIncomplete = false) {
+    super(message);
+    this.title = isIncomplete ? "This link is incomplete" : "This link is not valid";
+    this.advice = isIncomplete ? "Long links are often cut off in mail and chat. Copy the whole link again, or ask its sender to click Save and send you the file."
+      : "Correct the part of the address after the #, or ask its sender for a new link.";
+  }
+}
+
+/** An error in opening the run that a link names. The simulator calls the parameter `mistakes` by its command-line flag. */
+export function ofLink(error: Error): LinkError {
+  return error instanceof LinkError ? error : new LinkError(error.message.replaceAll(/^--mutant \S+:/gm, '"mistakes":'));
+}
+
 const units: Record<string, number> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
 
-function momentOf(words: URLSearchParams): Address["at"] {
-  if (words.has("end")) return { end: true };
-  const event = words.get("event");
-  if (event !== null && /^\d+$/.test(event)) return { event: Number(event) };
-  const time = /^(\d+(?:\.\d+)?)(ns|us|ms|s|m|h)$/.exec(words.get("at") ?? "");
-  return time === null ? undefined : { ns: Math.round(Number(time[1]) * (units[time[2] ?? ""] ?? 1)) };
+function invalid(name: string, value: string, expected: string): LinkError {
+  return new LinkError(`"${name}" is "${value.length > 40 ? `${value.slice(0, 40)}…` : value}": expected ${expected}.`);
 }
+
+const cutOff = (name: string): LinkError => new LinkError(`"${name}" is cut off.`, true);
 
 async function through(bytes: BlobPart, stream: CompressionStream | DecompressionStream): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer());
@@ -40,36 +76,91 @@ async function packed(text: string): Promise<string> {
   return btoa(letters).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-async function unpacked(text: string): Promise<string> {
-  const letters = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
-  return new TextDecoder().decode(await through(bytes, new DecompressionStream("deflate-raw")));
+async function textIn(value: string): Promise<string> {
+  if (!/^[\w-]+=*$/.test(value)) throw invalid("text", value, "a compressed scenario in base64url");
+  try {
+    const letters = atob(value.replaceAll("-", "+").replaceAll("_", "/"));
+    const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+    return new TextDecoder().decode(await through(bytes, new DecompressionStream("deflate-raw")));
+  } catch {
+    throw cutOff("text");
+  }
 }
 
-export function isAddress(value: unknown): value is Address {
-  return typeof value === "object" && value !== null && "changes" in value;
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+
+function countIn(name: string, value: string): number {
+  if (!/^\d+$/.test(value) || !isCount(Number(value))) throw invalid(name, value, "a whole number from 0 to 2^53 - 1");
+  return Number(value);
 }
 
-/** Parses a URL fragment. Rejects if any part is malformed. */
+function timeIn(value: string): number {
+  const [, count, unit = ""] = /^(\d+(?:\.\d+)?)([a-z]+)$/.exec(value) ?? [];
+  const ns = Math.round(Number(count) * (units[unit] ?? NaN));
+  if (!isCount(ns)) throw invalid("at", value, "a time with its unit, such as 1.2s or 300ms");
+  return ns;
+}
+
+function changesIn(value: string): Change[] {
+  const wrong = invalid("changes", value, 'a JSON list such as [{"at":500000000,"action":{"crash":"n1"}}]');
+  let list: unknown;
+  try {
+    list = JSON.parse(value);
+  } catch {
+    throw value.startsWith("[") ? cutOff("changes") : wrong;
+  }
+  if (!Array.isArray(list)) throw wrong;
+  return list.map((each: Partial<Change> | null) => {
+    const { at = -1, steps = 0, action } = each ?? {};
+    if (!isCount(at) || !isCount(steps) || action?.constructor !== Object) throw wrong;
+    return { at, steps, action };
+  });
+}
+
+/** What each parameter contributes to the address. */
+const readers = new Map<string, (value: string) => Partial<Address> | Promise<Partial<Address>>>([
+  ["scenario", (scenario) => ({ scenario })],
+  ["lesson", (lesson) => ({ lesson })],
+  ["text", async (value) => ({ text: await textIn(value) })],
+  ["seed", (value) => ({ seed: countIn("seed", value) })],
+  ["point", (value) => ({ point: countIn("point", value) })],
+  ["beside", (value) => ({ beside: countIn("beside", value) })],
+  ["mistakes", (value) => ({ mutants: value.split(",").filter(Boolean) })],
+  ["changes", (value) => ({ changes: changesIn(value) })],
+  ["ask", () => ({ ask: true })],
+  ["end", () => ({ at: { end: true } })],
+  ["event", (value) => ({ at: { event: countIn("event", value) } })],
+  ["at", (value) => ({ at: { ns: timeIn(value) } })],
+]);
+const flags = ["ask", "end"];
+/** A link may have only one parameter of each group. */
+const alternatives = [["scenario", "lesson", "text"], ["end", "event", "at"]];
+
+/** Parses a URL fragment. Rejects with a LinkError if any part is malformed. */
 export async function read(hash: string): Promise<Address> {
-  const words = new URLSearchParams(hash.replace(/^#/, ""));
-  const address: Address = {
-    point: Number(words.get("point") ?? 0),
-    mutants: words.get("mistakes")?.split(",").filter(Boolean) ?? [],
-    changes: words.has("changes") ? (JSON.parse(words.get("changes") ?? "[]") as Change[]) : [],
-    ask: words.has("ask"),
-  };
-  const scenario = words.get("scenario");
-  if (scenario !== null) address.scenario = scenario;
-  const lesson = words.get("lesson");
-  if (lesson !== null) address.lesson = lesson;
-  const text = words.get("text");
-  if (text !== null) address.text = await unpacked(text);
-  if (words.has("seed")) address.seed = Number(words.get("seed"));
-  if (words.has("beside")) address.beside = Number(words.get("beside"));
-  const at = momentOf(words);
-  if (at !== undefined) address.at = at;
+  const address: Address = { point: 0, mutants: [], changes: [], ask: false };
+  const seen: string[] = [];
+  for (const [name, value] of new URLSearchParams(hash.replace(/^#/, ""))) {
+    const reader = readers.get(name);
+    if (reader === undefined) {
+      const hint = name.includes("/") ? `to open a scenario, write scenario=${name}` : `expected ${[...readers.keys()].join(", ")}`;
+      throw new LinkError(`"${name}" is not a parameter: ${hint}.`);
+    }
+    const group = alternatives.find((each) => each.includes(name)) ?? [name];
+    const rival = seen.find((each) => group.includes(each));
+    if (rival !== undefined) throw new LinkError(rival === name ? `"${name}" is given twice.` : `"${rival}" and "${name}" cannot be used together.`);
+    seen.push(name);
+    if (flags.includes(name) && value !== "") throw invalid(name, value, "no value");
+    if (!flags.includes(name) && value === "") throw cutOff(name);
+    Object.assign(address, await reader(value));
+  }
   return address;
+}
+
+/** Throws a LinkError if the position is after the end of the run. */
+export function checkPosition({ at }: Address, end: { event: number; ns: number }): void {
+  if (at !== undefined && "ns" in at && at.ns > end.ns) throw new LinkError(`"at" is ${time(at.ns)}, but this run ends at ${time(end.ns)}.`);
+  if (at !== undefined && "event" in at && at.event > end.event) throw new LinkError(`"event" is ${at.event}, but this run ends with event ${end.event}.`);
 }
 
 export async function write(address: Address): Promise<string> {
@@ -87,4 +178,20 @@ export async function write(address: Address): Promise<string> {
   if (address.at !== undefined && "ns" in address.at) words.push(["at", duration(address.at.ns)]);
   // Slashes and commas need no escaping in a fragment.
   return `#${words.map(([key, word]) => (word === "" ? key : `${key}=${encodeURIComponent(word).replaceAll("%2F", "/").replaceAll("%2C", ",")}`)).join("&")}`;
+}
+
+/** Puts the address in the URL. The answers go in the history entry, which a reload keeps and a link does not share. */
+export async function remember(address: Address, progress: QuizProgress | undefined): Promise<void> {
+  const hash = await write(address);
+  try {
+    history.replaceState({ hash, progress }, "", hash);
+  } catch {
+    // Browsers limit how often the URL may change.
+  }
+}
+
+/** The answers that were given before the page was reloaded at this fragment. */
+export function progressAt(hash: string): QuizProgress | undefined {
+  const entry = history.state as { hash?: string; progress?: QuizProgress } | null;
+  return entry?.hash === hash ? entry.progress : undefined;
 }

@@ -1,34 +1,36 @@
 // The application: opens runs, follows the player and connects the components. It has no algorithm-specific code.
 import * as address from "./address.ts";
 import { Band } from "./band.ts";
-import { changeCard, endingCard, offerCard, troubleCard, whyCard, card } from "./cards.ts";
+import { closeBugCard, findBug, showBugFound } from "./bugs.ts";
+import { card, changeCard, endingCard, offerCard, unfinishedCard, violationBy } from "./cards.ts";
 import { showCatalogue } from "./catalogue.ts";
-import type { About, Action, Futures, Mark, Moment, Why } from "./contract.ts";
+import type { About, Action, Mark, Moment } from "./contract.ts";
 import { Controls } from "./controls.ts";
 import type { Core, Recipe } from "./core.ts";
 import { chooseMistakes, showState } from "./dialogs.ts";
 import { compared, firstDifference, type Comparison } from "./difference.ts";
-import { byId, el, onClick, refill, reveal } from "./dom.ts";
+import { byId, el, ignoreRepeats, onClick, refill, reveal } from "./dom.ts";
 import { saveDiagram } from "./diagram.ts";
 import { listenForFiles, saveFile } from "./files.ts";
 import { clock, duration, time } from "./format.ts";
-import { futuresCard } from "./futures.ts";
 import { drawHeading } from "./heading.ts";
+import { Inquiry } from "./inquiry.ts";
 import { Lanes } from "./lanes.ts";
 import { lessonOf } from "./lesson.ts";
-import { codeOf, pathOf, type Library } from "./library.ts";
+import { codeOf, nameOf, pathOf, type Library } from "./library.ts";
 import { copyLink } from "./link.ts";
 import { closeMenu, lockedMenu, messageMenu, nodeMenu, wordsFor, type MenuEvents } from "./menu.ts";
 import { opening } from "./opening.ts";
-import { claimsPanel, logPanel, ringPanel, standingPanel } from "./panels.ts";
+import { claimsPanel, drawPanels } from "./panels.ts";
 import { Player } from "./player.ts";
-import { decidedIn, Quiz, type Decided } from "./quiz.ts";
+import { decidedIn, Quiz, type Decided, type QuizProgress } from "./quiz.ts";
 import { quizCards } from "./quiz_cards.ts";
 import { Run } from "./run.ts";
 import { hintFor, taskAt, type Show } from "./shows.ts";
 import { Stage } from "./stage.ts";
 import { hideTip, listenForTips } from "./tips.ts";
 import { Tour } from "./tour.ts";
+import { clearTrouble, showTrouble } from "./trouble.ts";
 import { Veil } from "./veil.ts";
 
 /** The run that this one is compared with: the run before a change, or another variant. */
@@ -51,14 +53,13 @@ export class App {
   private stage: Stage | undefined;
   private band: Band | undefined;
   private lanes: Lanes | undefined;
-  private why: Why | undefined;
   private hint: { show: Show | undefined; event: number | undefined } = { show: undefined, event: undefined };
   private drawing = false;
   /** Counts requests to open a run. If several overlap, only the last one is shown. */
   private wanted = 0;
   /** The time at which playback stops to show the effect of a change, or undefined. */
   private goal: number | undefined;
-  /** Whether the core has received the files that scenarios extend. */
+  /** Whether the core has received the shipped scenarios. */
   private told = false;
   private quiz: Quiz | undefined;
   private readonly player = new Player({
@@ -66,12 +67,16 @@ export class App {
     passed: (now) => this.passed(now),
     limit: (from, to) => this.limit(from, to),
     bar: () => this.quiz?.halt,
-    failed: (error) => this.fail(error),
+    failed: showTrouble,
   });
   private readonly tour = new Tour(this.player, {
-    open: async (text) => ((await this.open({ ...nowhere, text })) ? this.run : undefined),
-    ask: (about) => void this.ask(about),
+    open: (text) => this.open({ ...nowhere, text }),
+    ask: (about) => this.ask(about),
     changed: () => this.drawCaption(),
+  });
+  private readonly inquiry = new Inquiry(this.player, {
+    changed: () => void this.drawLanes(),
+    openCounterexample: ({ text, event }) => void this.open({ ...nowhere, text, at: { event } }),
   });
   private readonly controls = new Controls(this.player, {
     toggle: () => { closeMenu(); this.seek(false); this.player.play(!this.player.playing); this.passed(this.player.now); },
@@ -84,7 +89,7 @@ export class App {
     // In a timed run, a timer can fire immediately only if the node's clock jumps to its deadline.
     end: (node, timer) => void this.act(this.run?.opened.stepwise === true ? { fire: timer.fire }
       : { clock_jump: node, clock: "monotonic", by: duration(timer.due - Math.floor(this.player.now)) }),
-    why: (about) => void this.ask(about),
+    why: (about) => this.ask(about),
     inspect: (node) => void this.inspect(node),
   };
 
@@ -95,29 +100,40 @@ export class App {
 
   /** Opens what the URL specifies. The default is the embedded scenario, or else an election. */
   async start(hash = location.hash): Promise<void> {
-    const place = await address.read(hash).catch((error: unknown) => error);
-    if (!address.isAddress(place)) return this.fail(place);
-    if (place.scenario === undefined && place.lesson === undefined && place.text === undefined) {
-      if (this.given === undefined && !this.library.hasAny) return this.fail("This page opens only the runs that lessons link to.");
-      if (this.given === undefined) {
-        place.scenario = opening.scenario;
-        place.at ??= { ns: opening.ns };
-      } else {
-        place.text = this.given.text;
-        place.point ||= this.given.point ?? 0;
+    const progress = address.progressAt(hash);
+    const hasDefault = this.given !== undefined || this.library.hasAny;
+    try {
+      const place = await address.read(hash);
+      if (place.scenario === undefined && place.lesson === undefined && place.text === undefined) {
+        if (!hasDefault) return showTrouble("This page opens only the runs that lessons link to.");
+        if (this.given === undefined) {
+          place.scenario = opening.scenario;
+          place.at ??= { ns: opening.ns };
+        } else {
+          place.text = this.given.text;
+          place.point ||= this.given.point ?? 0;
+        }
       }
+      const opened = this.load(place, false, progress);
+      if (hash === "" && this.given === undefined) this.tour.greet();
+      const run = await opened;
+      // In prediction mode, the time at which the run ends is hidden.
+      if (run?.ending !== undefined && this.quiz === undefined) address.checkPosition(place, { event: run.event, ns: run.reached });
+    } catch (error) {
+      const isEmpty = this.run === undefined && hasDefault && hash !== "";
+      showTrouble(hash !== "" && error instanceof Error ? address.ofLink(error) : error, isEmpty ? () => void this.start("") : undefined);
     }
-    const opened = this.open(place);
-    if (hash === "" && this.given === undefined) this.tour.greet();
-    await opened;
+  }
+
+  private async sendFiles(): Promise<void> {
+    if (this.told) return;
+    this.told = true;
+    void this.core.files(await this.library.texts());
   }
 
   private async recipe(place: address.Address): Promise<Recipe> {
     const text = place.scenario === undefined ? (place.text ?? "") : await this.library.textOf(place.scenario);
-    if (!this.told && text.includes('"extends"')) {
-      this.told = true;
-      void this.core.files(await this.library.texts());
-    }
+    if (text.includes('"extends"')) await this.sendFiles();
     return {
       file: place.scenario === undefined ? (place.file ?? this.given?.file ?? "scenario.json") : pathOf(place.scenario), text,
       point: place.point, ...(place.seed === undefined ? {} : { seed: place.seed }), mutants: place.mutants, changes: place.changes,
@@ -129,57 +145,52 @@ export class App {
     return new Run(this.core, recipe, await this.core.open(recipe));
   }
 
-  /**
-   * `keep` retains the current run for comparison. Returns false if the run cannot be opened or a newer request
-   * replaced it.
-   */
-  private async open({ lesson, ...place }: address.Address, keep = false): Promise<boolean> {
+  /** As load(), but shows an error instead of rejecting. */
+  private open(place: address.Address, keep = false): Promise<Run | undefined> {
+    return this.load(place, keep).catch((error: unknown) => void showTrouble(error));
+  }
+
+  /** `keep` retains the current run for comparison. Resolves to undefined if a newer request has replaced this one. */
+  private async load({ lesson, ...place }: address.Address, keep: boolean, progress?: QuizProgress): Promise<Run | undefined> {
     const wanted = ++this.wanted;
     this.player.play(false);
     this.tour.end();
     closeMenu();
+    closeBugCard();
     try {
       if (lesson !== undefined) place.scenario = this.library.nameWithCode(lesson);
       const run = await this.openRun(place);
-      const quiz = place.ask && run.opened.questions > 0 ? new Quiz(run, lessonOf(await this.core.text(run.id))) : undefined;
-      if (wanted !== this.wanted) {
-        void run.close();
-        return false;
-      }
+      const quiz = place.ask && run.opened.questions > 0 ? new Quiz(run, lessonOf(await this.core.text(run.id)), progress) : undefined;
+      if (wanted !== this.wanted) return void run.close();
       const old = this.run;
       void this.other?.run.close();
       this.other = undefined;
       this.run = run;
       this.place = place;
       if (!keep) this.beside = false;
-      this.why = undefined;
       this.seek(false);
       this.hint = { show: hintFor(place), event: undefined };
       this.quiz = quiz;
-      if (keep && old !== undefined) this.hold(old, this.placeBefore(place) === undefined ? this.caption(old) : "Original run");
+      if (keep && old !== undefined) this.hold(old, address.beforeChange(place) === undefined ? this.caption(old) : "Original run");
       else void old?.close();
       this.player.watch(run);
       this.lay(run);
       const taken = this.take(run, place.at);
       // Showing another run side by side would reveal the answers.
-      if (!keep && quiz === undefined) await this.openOther(place, wanted);
+      if (!keep && quiz === undefined) await this.openOther(place, run, wanted);
       await taken;
       this.compare();
-      return wanted === this.wanted;
+      return wanted === this.wanted ? run : undefined;
     } catch (error) {
-      if (wanted === this.wanted) this.fail(error);
-      return false;
+      if (wanted === this.wanted) throw error;
+      return undefined;
     }
   }
 
-  /** The address of the run before the change, or undefined if nothing was changed. */
-  private placeBefore(place: address.Address): address.Address | undefined {
-    return place.changes.length === 0 ? undefined : { ...place, changes: place.changes.slice(0, -1) };
-  }
-
   /** Opens the second run if the URL asks for two: with and without a change, or two variants. */
-  private async openOther(place: address.Address, wanted: number): Promise<void> {
-    const before = this.placeBefore(place) ?? (place.beside === undefined ? undefined : { ...place, point: place.beside });
+  private async openOther(place: address.Address, { opened }: Run, wanted: number): Promise<void> {
+    if ((place.beside ?? 0) >= opened.points.length) throw new Error(`"beside" is ${place.beside}, but the last variant is ${opened.points.length - 1}.`);
+    const before = address.beforeChange(place) ?? (place.beside === undefined ? undefined : { ...place, point: place.beside });
     if (before === undefined) return;
     const run = await this.openRun(before);
     if (wanted !== this.wanted) return void run.close();
@@ -234,15 +245,15 @@ export class App {
   private lay(run: Run): void {
     const { header } = run;
     hideTip();
-    byId("trouble").replaceChildren();
+    clearTrouble();
     this.drawHeading();
     // Text about the previous run may reveal an answer.
     if (this.quiz !== undefined) for (const id of ["cards", "panels", "claims", "hint", "sentence"]) byId(id).replaceChildren();
     this.band = new Band(header, (ns) => { this.player.play(false); void this.player.go({ ns: Math.round(this.limit(this.player.now, Math.min(ns, run.reached))) }); });
     byId("band").replaceChildren(this.band.element);
-    this.lanes = new Lanes(header, (message) => void this.ask({ message }));
+    this.lanes = new Lanes(header, (message) => this.ask({ message }));
     byId("lanes").replaceChildren(this.lanes.element);
-    this.closeWhy();
+    this.inquiry.close();
     this.layStages();
   }
 
@@ -271,8 +282,8 @@ export class App {
     };
     return new Stage(header, {
       explain: (node) => words.node(node),
-      onNode: (node, at) => menu(at, header.nodes[node]?.name ?? "", (moment) => nodeMenu(at, header, moment, node, this.menu)),
-      onMessage: (message, at) => menu(at, message.type, (moment) => messageMenu(at, header, moment, message, this.menu)),
+      onNode: (node, at) => menu(at, header.nodes[node]?.name ?? "", (moment) => nodeMenu(at, header, moment, this.player.now, node, this.menu)),
+      onMessage: (message, at) => menu(at, message.type, () => messageMenu(at, header, this.player.now, message, this.menu)),
     }, wide, this.place.changes.at(-1)?.at);
   }
 
@@ -309,7 +320,7 @@ export class App {
       this.player.play(false);
       hideTip();
       closeMenu();
-      this.closeWhy();
+      this.inquiry.close();
       this.lanes?.element.replaceChildren();  // the lanes are redrawn last
       this.drawHeading();
     }
@@ -342,6 +353,8 @@ export class App {
     if (this.quiz !== undefined) this.drawBand();
     if (this.player.playing) this.drawCaption();
     else this.drawSide();
+    const moment = this.moment();
+    if (this.run !== undefined && moment !== undefined) drawPanels(this.run, moment, now);
     void this.drawLanes();
   }
 
@@ -364,7 +377,7 @@ export class App {
       const now = this.player.now;
       const stretch = await this.core.stretch(run.id, now - span, now);
       const veil = this.veil();
-      if (run === this.run) this.lanes?.draw(moment, now, span, veil?.stretch(stretch, moment) ?? stretch, veil?.marks(moment.event) ?? run.marks, this.why);
+      if (run === this.run) this.lanes?.draw(moment, now, span, veil?.stretch(stretch, moment) ?? stretch, veil?.marks(moment.event) ?? run.marks, this.inquiry.why);
     } finally {
       this.drawing = false;
       byId("lanes").setAttribute("aria-busy", "false");
@@ -398,20 +411,16 @@ export class App {
     this.drawCaption();
     const ending = this.veil() === undefined ? run.ending : undefined;
     refill(byId("cards"), [
-      endingCard(ending, moment, (about) => void this.ask(about)),
+      endingCard(ending, moment, (about) => this.ask(about), this.place.mutants.length > 0 ? () => void this.showBug() : undefined),
       ...(quiz === undefined ? [] : quizCards(quiz, run.words, { answer: (question, option) => this.answer(question, option), goOn: (watching) => this.goOn(watching) })),
       this.change(), this.offer(run), this.rest(run, moment),
     ]);
-    const panels = [logPanel(run.header, moment, run.words), standingPanel(run.header, moment), moment.ring === undefined ? undefined : ringPanel(run.header, moment.ring)];
-    refill(byId("panels"), panels.map((panel) => panel && card("", panel)));
-    // The newest entries are to the right.
-    for (const table of byId("panels").querySelectorAll(".scroll")) table.scrollLeft = table.scrollWidth;
     refill(byId("claims"), [ending !== undefined && moment.next === undefined ? card("", claimsPanel(ending)) : undefined]);
     byId("digest").textContent = `event ${moment.event} · ${moment.digest}`;
     this.place.at = { event: moment.event };
     const { text, ...rest } = this.publicPlace();
     // The embedded scenario need not appear in the URL.
-    void address.write(text === undefined || text === this.given?.text ? rest : { ...rest, text }).then((hash) => history.replaceState(null, "", hash), () => undefined);
+    void address.remember(text === undefined || text === this.given?.text ? rest : { ...rest, text }, quiz?.progress);
   }
 
   /** The current address, in a form that is safe to show in the URL. */
@@ -423,14 +432,7 @@ export class App {
   private offer(run: Run): HTMLElement | undefined {
     const questions = run.decided ? decidedIn(run).length : run.opened.questions;
     if (questions === 0 || this.quiz !== undefined || this.place.changes.length > 0 || this.other !== undefined) return undefined;
-    return offerCard(questions, () => void this.open(this.toPredict(this.place)));
-  }
-
-  /** The address for answering this run's questions from the beginning. */
-  private toPredict(place: address.Address): address.Address {
-    const anew = { ...place, ask: true };
-    delete anew.at;
-    return anew;
+    return offerCard(questions, () => void this.open(address.forQuestions(this.place)));
   }
 
   private answer(question: Decided, option: number): void {
@@ -459,8 +461,7 @@ export class App {
       await run.take(() => { if (run === this.run) this.drawBand(); });
       if (run === this.run) await this.player.go({ stop: moment.stop });
     };
-    return card("cut", el("h2", {}, "The run is not finished"), el("p", {}, `The run has ${run.stops.toLocaleString("en")} events so far, and there are more to simulate.`),
-      el("div", { class: "choices" }, el("button", { class: "main", click: () => void goOn() }, "Continue")));
+    return unfinishedCard(run.stops, () => void goOn());
   }
 
   /** If `on`, fast-forwards to the first effect of a change and stops there, or to the end if it has none. */
@@ -481,7 +482,7 @@ export class App {
     return changeCard(title, names, other?.comparison ?? {}, this.player.now, this.beside, {
       see: () => { this.seek(true); this.player.play(true); },
       show: (ns) => void this.player.go({ ns }),
-      ask: (about) => void this.ask(about),
+      ask: (about) => this.ask(about),
       beside: () => {
         this.beside = !this.beside && this.other !== undefined;
         this.layStages();
@@ -495,13 +496,6 @@ export class App {
     });
   }
 
-  /** The current address without the side-by-side variant. */
-  private alone(): address.Address {
-    const place = { ...this.place };
-    delete place.beside;
-    return place;
-  }
-
   /** Applies a user's action. This branches the run, so later changes are discarded. */
   private async act(action: Action): Promise<void> {
     const [run, moment] = [this.run, this.player.moment];
@@ -510,52 +504,33 @@ export class App {
     const changes = [...this.place.changes.filter((each) => each.at <= at && each.steps <= moment.steps), { at, steps: moment.steps, action }];
     // An event that is taken out of order happens next, even if it was scheduled for later.
     const next = run.opened.stepwise || "deliver" in action || "fire" in action;
-    await this.open({ ...this.alone(), changes, ask: false, at: next ? { stop: moment.stop + 1 } : { ns: at } }, true);
+    await this.open({ ...address.alone(this.place), changes, ask: false, at: next ? { stop: moment.stop + 1 } : { ns: at } }, true);
     // The clicked node is redrawn, so move the focus to the card, which has the next actions.
     const button = byId("cards").querySelector<HTMLElement>(".change button");
     button?.focus({ preventScroll: true });
     reveal(button?.closest(".card"));
   }
 
-  private async ask(about: About): Promise<void> {
+  private ask(about: About): void {
+    if (this.run !== undefined && this.veil()?.asking !== true) void this.inquiry.explain(this.run, about);
+  }
+
+  private async enableBugs(mutants: string[]): Promise<void> {
+    const run = await this.open({ ...this.place, mutants, changes: [], ask: false, at: { event: 0 } });
+    if (run !== undefined && mutants.length > 0) await this.showBug();
+  }
+
+  /** Goes to the end of a run in which the enabled seeded bugs show. */
+  private async showBug(): Promise<void> {
     const run = this.run;
-    if (run === undefined || this.veil()?.asking === true) return;
-    this.player.play(false);
-    try {
-      this.why = await this.core.why(run.id, about, this.player.now - 2e9, this.player.now);
-    } catch (error) {
-      return this.fail(error);
-    }
-    const close = (): void => { this.closeWhy(); void this.drawLanes(); };
-    const answer = whyCard(this.why, (event) => void this.player.go({ event }), close);
-    byId("why").replaceChildren(answer);
-    reveal(answer);
-    void this.drawLanes();
-  }
-
-  private async countFutures(): Promise<void> {
-    const [run, moment] = [this.run, this.player.moment];
-    if (run === undefined || moment === undefined) return;
-    this.player.play(false);
-    const show = (futures?: Futures): HTMLElement => {
-      const shown = futuresCard(futures, ({ text, event }) => void this.open({ ...nowhere, text, at: { event } }), () => this.closeWhy());
-      byId("why").replaceChildren(shown);
-      reveal(shown);
-      return shown;
-    };
-    const waiting = show();
-    try {
-      const futures = await this.core.futures(run.id, moment.stop);
-      if (waiting.isConnected) show(futures);
-    } catch (error) {
-      waiting.remove();
-      this.fail(error);
-    }
-  }
-
-  private closeWhy(): void {
-    this.why = undefined;
-    byId("why").replaceChildren();
+    if (run === undefined) return;
+    await this.sendFiles();
+    const found = await findBug(run);
+    if (found === undefined) return;
+    const { file, ...rest } = found;
+    const base = file === undefined ? { ...address.alone(this.place), changes: [], ask: false } : { ...nowhere, scenario: nameOf(file) };
+    const shown = await this.open({ ...base, ...rest, at: { end: true } });
+    if (shown !== undefined && (file !== undefined || found.seed !== undefined)) showBugFound(run, shown);
   }
 
   private async inspect(node: number): Promise<void> {
@@ -569,7 +544,7 @@ export class App {
     const run = this.run;
     if (run === undefined) return;
     const name = (this.place.scenario ?? run.opened.name).replace(/.*\//, "").replaceAll(" ", "-").toLowerCase();
-    const text = await this.core.text(run.id);
+    const text = await this.core.saved(run.id);
     return form === "scenario" ? saveFile(`${name}.json`, text) : saveDiagram(name, text);
   }
 
@@ -587,28 +562,30 @@ export class App {
     return this.veil() === undefined ? (this.run?.marks.filter((mark) => mark.kind === "note") ?? []) : [];
   }
 
-  private fail(error: unknown): void {
-    byId("trouble").replaceChildren(troubleCard(error instanceof Error ? error.message : String(error), () => byId("trouble").replaceChildren()));
-    reveal(byId("trouble"));
-  }
-
   private listen(): void {
-    onClick("ask-why", () => { if (this.player.moment !== undefined) void this.ask({ event: this.player.moment.event }); });
-    onClick("ask-futures", () => void this.countFutures());
+    onClick("ask-why", () => {
+      const moment = this.moment();
+      if (moment !== undefined) this.ask(this.veil() === undefined && violationBy(this.run?.ending, moment) ? { violation: true } : { event: moment.event });
+    });
+    onClick("ask-futures", () => { if (this.run !== undefined) void this.inquiry.modelCheck(this.run, this.moment()?.stop ?? 0); });
     onClick("catalogue", () => void this.library.offered().then((texts) => showCatalogue(texts, (place) => void this.open({ ...nowhere, ...place }))));
-    onClick("mistakes", () => chooseMistakes(this.run?.opened.mutants ?? [], this.place.mutants, (mutants) =>
-      void this.open({ ...this.place, mutants, changes: [], at: { event: 0 } })));
+    onClick("mistakes", () => chooseMistakes(this.run?.opened.mutants ?? [], this.place.mutants, (mutants) => void this.enableBugs(mutants)));
     byId("catalogue").hidden = !this.library.hasAny;
     onClick("save", () => void this.save("scenario"));
-    onClick("save-diagram", () => this.save("diagram").catch((error: unknown) => this.fail(error)));
+    onClick("save-diagram", () => this.save("diagram").catch(showTrouble));
     onClick("link", () => void this.link());
-    onClick("begin-tour", () => this.tour.begin().catch((error: unknown) => this.fail(error)));
+    onClick("begin-tour", () => this.tour.begin().catch(showTrouble));
     onClick("stop-predicting", () => void this.open({ ...this.place, ask: false }));
-    listenForFiles((file, text) => void this.open({ ...nowhere, file, text }), (error) => this.fail(error));
+    listenForFiles((file, text) => void this.open({ ...nowhere, file, text }), showTrouble);
     listenForTips();
+    ignoreRepeats(byId("cards"));
+    const seed = byId<HTMLInputElement>("seed");
+    seed.addEventListener("change", () => {
+      if (seed.reportValidity()) void this.open({ ...this.place, seed: Number(seed.value), changes: [], ask: false, at: { event: 0 } });
+    });
     byId("point").addEventListener("change", () => {
-      const place = { ...this.alone(), point: Number(byId<HTMLSelectElement>("point").value), changes: [] };
-      void (this.quiz === undefined ? this.open({ ...place, at: { ns: Math.floor(this.player.now) } }, true) : this.open(this.toPredict(place)));
+      const place = { ...address.alone(this.place), point: Number(byId<HTMLSelectElement>("point").value), changes: [] };
+      void (this.quiz === undefined ? this.open({ ...place, at: { ns: Math.floor(this.player.now) } }, true) : this.open(address.forQuestions(place)));
     });
     byId("span").addEventListener("change", () => void this.drawLanes());
     window.addEventListener("hashchange", (event) => void this.start(new URL(event.newURL).hash));

@@ -5,8 +5,8 @@ import { clock } from "./format.ts";
 import { tracksOf, wordsOf, type Span } from "./tracks.ts";
 
 const width = 1000;
-/** The thickness of a node's line, so that roles can be distinguished without color. */
-const thickness: Record<Span["look"], number> = { idle: 0.25, contending: 0.6, active: 1, crashed: 0.12, halted: 0.12, paused: 0.4 };
+/** The thickness of a node's line, so that roles can be distinguished without color. A node that is down is hollow. */
+const thickness: Record<Span["look"], number> = { idle: 0.25, contending: 0.6, active: 1, crashed: 0.8, halted: 0.8, paused: 0.4 };
 
 export class Band {
   readonly element: SVGSVGElement;
@@ -59,9 +59,10 @@ export class Band {
     const parts: SVGElement[] = [];
     this.shown().forEach((node, row) => {
       for (const span of tracks[node] ?? []) {
+        const height = Math.max(1, thickness[span.look] * (this.line - 1));
         parts.push(svg("rect", {
           x: x(span.from).toFixed(2), width: Math.max(0.8, x(span.to) - x(span.from)).toFixed(2),
-          y: 13 + (row + 0.5 - thickness[span.look] / 2) * this.line, height: thickness[span.look] * (this.line - 1), class: `span ${span.look}`,
+          y: 13 + (row + 0.5) * this.line - height / 2, height, class: `span ${span.look}`,
         }, svg("title", {}, `${this.header.nodes[node]?.name} ${span.text}`)));
       }
     });

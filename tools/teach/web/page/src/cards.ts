@@ -1,5 +1,5 @@
 // The cards next to the diagram: the result of the run, the effect of a change, and the offer of prediction mode.
-import type { About, Ending, Moment, Why } from "./contract.ts";
+import type { About, Ending, Moment, Violation, Why } from "./contract.ts";
 import type { Comparison } from "./difference.ts";
 import { el } from "./dom.ts";
 import { time } from "./format.ts";
@@ -8,17 +8,25 @@ export function card(kind: string, ...content: Parameters<typeof el>[2][]): HTML
   return el("section", { class: `card ${kind}` }, ...content);
 }
 
-/** How the run ended, if it has. A violation is shown from the time at which it occurred. */
-export function endingCard(ending: Ending | undefined, moment: Moment, ask: (about: About) => void): HTMLElement | undefined {
+/** The violation, if it has occurred by this moment. */
+export function violationBy(ending: Ending | undefined, moment: Moment): Violation | undefined {
   const broken = ending?.violation;
+  return broken !== undefined && moment.event >= broken.event && moment.ns >= broken.ns ? broken : undefined;
+}
+
+/** How the run ended, if it has. `findBug` is given if the user has enabled seeded bugs. */
+export function endingCard(ending: Ending | undefined, moment: Moment, ask: (about: About) => void, findBug?: () => void): HTMLElement | undefined {
+  const broken = violationBy(ending, moment);
   if (ending === undefined) return undefined;
-  if (broken !== undefined && moment.event >= broken.event && moment.ns >= broken.ns)
+  if (broken !== undefined)
     return el("section", { class: "card broken", role: "alert" }, el("h2", {}, "✕ A property is violated"),
       el("p", {}, el("b", {}, broken.title ?? broken.claim)), el("p", {}, broken.evidence),
       ending.expected && el("p", {}, el("small", {}, "This scenario is meant to demonstrate this violation.")),
-      el("div", { class: "choices" }, el("button", { click: () => ask({ event: broken.event }) }, "Why?")));
+      el("div", { class: "choices" }, el("button", { click: () => ask({ violation: true }) }, "Why?")));
   if (moment.next !== undefined) return undefined;
-  if (ending.outcome === "pass") return card("held", el("h2", {}, "✓ End of the run: all properties passed"));
+  if (ending.outcome === "pass")
+    return card("held", el("h2", {}, "✓ End of the run: all properties passed"),
+      findBug !== undefined && el("div", { class: "choices" }, el("button", { click: findBug }, "Find a run that shows the seeded bug")));
   return el("section", { class: "card broken", role: "alert" }, el("h2", {}, "The run cannot continue"), el("p", {}, ending.failure));
 }
 
@@ -52,9 +60,9 @@ export function changeCard(title: Node | string, names: { before: string; now: s
       events.undo !== undefined && el("button", { click: events.undo }, "Undo")));
 }
 
-export function troubleCard(text: string, close: () => void): HTMLElement {
-  return el("section", { class: "card broken trouble", role: "alert" }, el("h2", {}, "Error"),
-    el("button", { class: "close", "aria-label": "Close", click: close }, "×"), el("pre", {}, text));
+export function unfinishedCard(events: number, goOn: () => void): HTMLElement {
+  return card("cut", el("h2", {}, "The run is not finished"), el("p", {}, `The run has ${events.toLocaleString("en")} events so far, and there are more to simulate.`),
+    el("div", { class: "choices" }, el("button", { class: "main", click: goOn }, "Continue")));
 }
 
 export function offerCard(questions: number, begin: () => void): HTMLElement {

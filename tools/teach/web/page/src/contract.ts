@@ -165,6 +165,8 @@ export interface Ring {
   arcs: { end: number; owner: string | null; label: string }[];
   keys: { name: string; at: number; owner: string | null }[];
   loads: { node: string; keys: number }[];
+  /** The ring before the last change. */
+  before?: Ring;
 }
 
 export interface Moment {
@@ -200,13 +202,28 @@ export interface Why {
 }
 
 /**
- * What can be explained: an event, a message, a node's state after an event, or why a node `lost` its attempt to get a
- * role.
+ * What can be explained: an event, a message, the violation that ended the run, a node's state after an event, or why a
+ * node `lost` its attempt to get a role.
  */
-export type About = { event: number } | { message: number } | { node: number; event: number; lost?: true };
+export type About = { event: number } | { message: number } | { violation: true } | { node: number; event: number; lost?: true };
+
+/** A run that shows a seeded bug. Without `file` or `seed`, it has those of the run that the search began with. */
+export interface BugRun {
+  file?: string;
+  point: number;
+  seed?: number;
+  mutants: string[];
+}
+
+export interface BugSearch {
+  /** The number of runs so far. */
+  tried: number;
+  found?: BugRun;
+  exhausted?: true;
+}
 
 /** An action of the scenario language, such as `{"crash": "n1"}`. */
-export type Action = Record<string, string | number | string[][]>;
+export type Action = Record<string, string | number | boolean | string[][]>;
 
 export interface Change {
   at: number;

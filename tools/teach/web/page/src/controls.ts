@@ -10,7 +10,7 @@ export interface ControlEvents {
   /** Goes as far as the run may go. */
   end(): void;
   chapters(): Mark[];
-  /** Handles an arrow key. Returns true if it was used for something other than stepping through the run. */
+  /** Handles an arrow key or Space. Returns true if it was used for something other than moving through the run. */
   arrow(by: 1 | -1): boolean;
 }
 
@@ -53,10 +53,12 @@ export class Controls {
 
   private key(event: KeyboardEvent): void {
     if (event.key === "Escape") return closeMenu();
-    const busy = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement || byId<HTMLDialogElement>("dialog").open;
-    if (busy || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (byId<HTMLDialogElement>("dialog").open || event.ctrlKey || event.metaKey || event.altKey) return;
     const arrow = (back: boolean): void => { if (!this.events.arrow(back ? -1 : 1)) this.step(back, event.shiftKey ? "story" : "event"); };
-    if (event.key === " " && !(event.target instanceof HTMLButtonElement)) this.events.toggle();
+    // Space does the same wherever the focus is. Enter presses the focused button.
+    if (event.key === " ") {
+      if (!event.repeat && !this.events.arrow(1)) this.events.toggle();
+    } else if (event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement) return;
     else if (event.key === "ArrowRight") arrow(false);
     else if (event.key === "ArrowLeft") arrow(true);
     else if (event.key === "Home") void this.player.go({ stop: 0 });

@@ -1,6 +1,6 @@
 // The page's client for the simulator core. Requests go to the worker, and responses come back in order.
 import type {
-  About, Change, Fields, Futures, Moment, Opened, Progress, Stretch, Where, Why,
+  About, BugSearch, Change, Fields, Futures, Moment, Opened, Progress, Stretch, Where, Why,
 } from "./contract.ts";
 import { block, unpackedText } from "./embedded.ts";
 
@@ -20,14 +20,16 @@ export type Answers = Record<string, string>;
 export class Core {
   private readonly worker: Promise<Worker>;
   private readonly waiting = new Map<number, (answer: string) => void>();
+  private readonly known: Map<string, string>;
   private asked = 0;
 
   /**
    * `known` has the responses that were precomputed at build time, so that the first render need not wait. The core
-   * still receives those requests. They are valid only until a different request is made, because the same text may
-   * then refer to another run.
+   * still receives those requests. Each is valid once, and only until a different request is made, because the same
+   * text may then refer to another run.
    */
-  constructor(private known: Answers) {
+  constructor(known: Answers) {
+    this.known = new Map(Object.entries(known));
     this.worker = unpackedText(block("worker")).then((script) => {
       const worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
       worker.addEventListener("message", (event: MessageEvent<{ id: number; answer: string }>) => {
@@ -50,8 +52,8 @@ export class Core {
     const text = JSON.stringify(request);
     const answered = new Promise<string>((resolve) => this.waiting.set(id, resolve));
     void this.worker.then((worker) => worker.postMessage({ id, request: text }));
-    const known = this.known[text];
-    if (known === undefined) this.known = {};
+    const known = this.known.get(text);
+    if (!this.known.delete(text)) this.known.clear();
     const read = JSON.parse(known ?? (await answered)) as Answer & { error?: string };
     if (read.error !== undefined) throw new Error(read.error);
     return read;
@@ -84,6 +86,13 @@ export class Core {
   }
   async text(run: number): Promise<string> {
     return (await this.ask<{ text: string }>({ do: "text", run })).text;
+  }
+  /** The scenario as a file for the orrery command. */
+  async saved(run: number): Promise<string> {
+    return (await this.ask<{ text: string }>({ do: "save", run })).text;
+  }
+  findBug(run: number, events: number): Promise<BugSearch> {
+    return this.ask({ do: "find_bug", run, events });
   }
   close(run: number): Promise<object> {
     return this.ask({ do: "close", run });

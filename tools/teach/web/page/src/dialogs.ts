@@ -20,10 +20,10 @@ export function showState(title: string, state: Fields): void {
 export function chooseMistakes(all: Mutant[], own: string[], begin: (mistakes: string[]) => void): void {
   const chosen = new Set(own);
   const dialog = show("Seeded bugs", [],
-    el("p", {}, "These bugs were found in real systems. Select one to restart the run with that bug enabled."),
+    el("p", {}, "These bugs were found in real systems. Select one to enable it. If it does not show in this run, the page searches for a scenario and seed in which it does."),
     el("div", { class: "list" }, ...all.map((mutant) => el("label", {},
       el("input", { type: "checkbox", checked: mutant.on, disabled: mutant.on && !own.includes(mutant.name),
         change: () => { if (!chosen.delete(mutant.name)) chosen.add(mutant.name); } }),
       el("span", {}, el("b", {}, mutant.about), " ", el("small", {}, mutant.name))))),
-    el("button", { class: "main", click: () => { dialog.close(); begin([...chosen]); } }, "Restart the run"));
+    el("button", { class: "main", click: () => { dialog.close(); begin([...chosen]); } }, "Apply"));
 }

@@ -98,6 +98,7 @@ function lastEvent(run: Run, ns: number): number {
 }
 
 function hasLost(run: Run, node: number | undefined, since: number, ns: number): boolean {
-  const spans = node === undefined ? [] : (tracksOf(run.header, run.marks, ns)[node] ?? []);
+  // The tracks go past `ns`, because the node may win at that very time.
+  const spans = node === undefined ? [] : (tracksOf(run.header, run.marks, ns + 1)[node] ?? []);
   return spans.at(-1)?.look !== "active" && spans.some((span) => span.to > since && span.look !== "idle" && span.look !== "active");
 }

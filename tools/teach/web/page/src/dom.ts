@@ -39,6 +39,15 @@ export function onClick(id: string, act: () => void): void {
   byId(id).addEventListener("click", act);
 }
 
+/**
+ * For a box whose buttons are replaced when one is pressed. The second half of a double click, or a held Enter key,
+ * would press a button that the user has not seen.
+ */
+export function ignoreRepeats(box: HTMLElement): void {
+  box.addEventListener("click", (event) => { if (event.detail > 1) event.stopPropagation(); }, { capture: true });
+  box.addEventListener("keydown", (event) => { if (event.repeat && event.key === "Enter") event.preventDefault(); });
+}
+
 /** Scrolls the element into view. On a phone, the controls cover the bottom of the page. */
 export function reveal(element: Element | null | undefined, block: ScrollLogicalPosition = "nearest"): void {
   document.documentElement.style.scrollPaddingBottom = `${byId("controls").offsetHeight + 12}px`;

@@ -16,9 +16,10 @@ export function drawHeading({ opened, recipe, words }: Run, lesson: Lesson | und
   points.hidden = opened.points.length < 2;
   points.replaceChildren(...opened.points.map((point, index) =>
     el("option", { value: index, selected: index === opened.point }, [called(point.variant), point.sweep].filter(Boolean).join(" ") || "default")));
+  byId<HTMLInputElement>("seed").value = String(opened.seed);
   byId("mistakes").hidden = secret || opened.mutants.length === 0;
   byId("mistakes").textContent = recipe.mutants.length === 0 ? "Seeded bugs" : `Seeded bugs (${recipe.mutants.length})`;
   byId("catalogue").hidden = secret || !hasAny;
-  for (const id of ["open", "save", "save-diagram", "begin-tour"]) byId(id).hidden = secret;
+  for (const id of ["seed-field", "open", "save", "save-diagram", "begin-tour"]) byId(id).hidden = secret;
   byId("stop-predicting").hidden = !secret;
 }

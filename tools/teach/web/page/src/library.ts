@@ -39,7 +39,7 @@ export class Library {
 
   nameWithCode(code: string): string {
     const name = this.first.offered.map(nameOf).find((each) => codeOf(each) === code);
-    if (name === undefined) throw new Error(`There is no lesson "${code}" in this page.`);
+    if (name === undefined) throw new Error(`"lesson" is "${code}", but this page has no such lesson.`);
     return name;
   }
 
@@ -51,7 +51,7 @@ export class Library {
   async textOf(name: string): Promise<string> {
     const path = pathOf(name);
     const text = path === this.first.path ? this.first.text : (await this.texts())[path];
-    if (text === undefined) throw new Error(`There is no scenario "${name}" in this page.`);
+    if (text === undefined) throw new Error(`"scenario" is "${name}", but this page has no such scenario.`);
     return text;
   }
 }

@@ -25,6 +25,9 @@ export function wordsFor(action: Action): string {
   return words === undefined ? `${verb.replaceAll("_", " ")} ${whom}` : `${whom} ${words}`;
 }
 
+/** Without this, a fault that has no duration ends when the recovery period begins. */
+const forever = { permanent: true };
+
 let anchor: Element | undefined;
 
 export function closeMenu(): void {
@@ -69,14 +72,14 @@ export function lockedMenu(at: Element, name: string): void {
   open(at, el("h3", {}, name), el("p", {}, "Answer the question first. Then you can inspect nodes and inject faults."));
 }
 
-export function nodeMenu(at: Element, header: Header, moment: Moment, node: number, events: MenuEvents): void {
+export function nodeMenu(at: Element, header: Header, moment: Moment, now: number, node: number, events: MenuEvents): void {
   const shown = moment.nodes[node];
   const name = header.nodes[node]?.name;
   if (shown === undefined || name === undefined) return;
   const length = el("select", { "aria-label": "Duration of the isolation, partition, pause or disk stall" },
     ...["100ms", "300ms", "1s", "3s"].map((each) => el("option", { value: each, selected: each === "300ms" }, `for ${each.replace(/(\d+)/, "$1 ")}`)),
     el("option", { value: "" }, "until the end"));
-  const lasting = (action: Action): void => events.act(length.value === "" ? action : { ...action, for: length.value });
+  const lasting = (action: Action): void => events.act({ ...action, ...(length.value === "" ? forever : { for: length.value }) });
   const up = shown.status === "up";
   const role = [shown.role, shown.rank].filter(Boolean).join(" ");
   const { tally } = shown;
@@ -85,7 +88,7 @@ export function nodeMenu(at: Element, header: Header, moment: Moment, node: numb
   open(at,
     el("h3", {}, name, el("small", {}, up ? role : shown.status)),
     el("div", { class: "choices" },
-      up && button("Crash", "The node stops and loses all unsynced writes", () => events.act({ crash: name })),
+      up && button("Crash", "The node stops and loses all unsynced writes", () => events.act({ crash: name, ...forever })),
       shown.status === "crashed" && button("Restart", "The node starts again with the data on its disk", () => events.act({ restart: name })),
       up && button("Isolate", "The node can neither send nor receive messages", () => lasting({ isolate: name })),
       up && half.length > 0 &&
@@ -95,7 +98,7 @@ export function nodeMenu(at: Element, header: Header, moment: Moment, node: numb
       up && length),
     up && el("div", { class: "choices" },
       ...shown.timers.slice(0, 3).map((timer) =>
-        button(`Fire "${timer.name}" now`, `It is due in ${time(timer.due - moment.ns)}`, () => events.end(name, timer))),
+        button(`Fire "${timer.name}" now`, `It is due in ${time(timer.due - now)}`, () => events.end(name, timer))),
       button("Clock +1 s", "Its wall clock jumps ahead", () => events.act({ clock_jump: name, by: "1s" }))),
     el("div", { class: "choices" },
       button(up && shown.role !== undefined ? `Why ${shown.role}?` : "Why this state?", "The events that led to this state", () => events.why({ node, event: moment.event })),
@@ -107,12 +110,12 @@ export function nodeMenu(at: Element, header: Header, moment: Moment, node: numb
       [el("dt", {}, key.replaceAll("_", " ")), el("dd", {}, value(of))])));
 }
 
-export function messageMenu(at: Element, header: Header, moment: Moment, message: MessageShown, events: MenuEvents): void {
+export function messageMenu(at: Element, header: Header, now: number, message: MessageShown, events: MenuEvents): void {
   const name = (node: number): string => header.nodes[node]?.name ?? "";
   const { selector: whom, lost } = message;
   open(at,
     el("h3", {}, message.type, el("small", {}, `${name(message.from)} → ${name(message.to)}`)),
-    el("p", {}, message.label, lost === undefined ? ` arrives in ${time(message.due - moment.ns)}` : ` never arrives: ${lost}`),
+    el("p", {}, message.label, lost === undefined ? ` arrives in ${time(message.due - now)}` : ` never arrives: ${lost}`),
     el("div", { class: "choices" },
       ...(whom === undefined ? [] : [
         button("Drop", "It never arrives", () => events.act({ drop: whom })),

@@ -1,12 +1,15 @@
-// The side panels: each server's log, who holds or believes what, the hash ring, and the properties. A panel appears
-// only if the system declares its data.
-import type { Ending, Header, Moment, Ring, Standing } from "./contract.ts";
-import { el, svg } from "./dom.ts";
+// The side panels: each server's log, who holds or believes what, and the properties. A panel appears only if
+// the system declares its data.
+import { card } from "./cards.ts";
+import type { Ending, Header, Moment, Standing } from "./contract.ts";
+import { byId, el, refill } from "./dom.ts";
 import { time } from "./format.ts";
+import { ringPanel } from "./ring.ts";
+import type { Run } from "./run.ts";
 import { explained, meaningOf, type Words } from "./words.ts";
 
 /** A table with a row for each server and a column for each entry. */
-export function logPanel(header: Header, moment: Moment, words: Words): HTMLElement | undefined {
+function logPanel(header: Header, moment: Moment, words: Words): HTMLElement | undefined {
   const logs = moment.nodes.flatMap((node, index) => (node.log === undefined ? [] : [{ log: node.log, index }]));
   if (header.log === undefined || logs.length === 0) return undefined;
   const last = Math.max(...logs.map(({ log }) => log.last));
@@ -39,7 +42,7 @@ const stances: Record<"truth" | "wants" | "doubt" | "belief", [string, string]> 
 };
 
 /** The actual state and each node's belief about it. Lines that differ are adjacent. */
-export function standingPanel(header: Header, moment: Moment): HTMLElement | undefined {
+function standingPanel(header: Header, moment: Moment, now: number): HTMLElement | undefined {
   const all = moment.standing ?? [];
   if (all.length === 0) return undefined;
   const name = (node: number): string => header.nodes[node]?.name ?? "?";
@@ -57,55 +60,16 @@ export function standingPanel(header: Header, moment: Moment): HTMLElement | und
   return el("div", {}, el("ul", { class: "standing" }, ...order.slice(0, most).map((each) =>
     el("li", { class: each.truth ? "truth" : each.doubt ? "doubt" : each.wants ? "wants" : "belief" },
       el("i", {}, explained(...stances[each.truth ? "truth" : each.wants ? "wants" : each.doubt ? "doubt" : "belief"])),
-      el("span", {}, ...words(each)), el("small", {}, time(moment.ns - each.since))))),
+      el("span", {}, ...words(each)), el("small", {}, time(now - each.since))))),
   all.length > most && el("p", {}, `and ${all.length - most} more`));
 }
 
-const turn = 2 ** 64;
-
-/** The circle, each arc in the colour and pattern of its owner. */
-export function ringPanel(header: Header, ring: Ring): HTMLElement | undefined {
-  if (ring.arcs.length === 0) return undefined;
-  const owners = [...new Set(ring.arcs.map((arc) => arc.owner ?? ""))].sort();
-  const at = (part: number, radius: number): string => {
-    const angle = 2 * Math.PI * part - Math.PI / 2;
-    return `${(radius * Math.cos(angle)).toFixed(2)} ${(radius * Math.sin(angle)).toFixed(2)}`;
-  };
-  // Nodes keep their colors when others join or leave.
-  const color = (owner: string | null): string => `owner${Math.max(0, header.nodes.findIndex((node) => node.name === owner)) % 8}`;
-  let before = (ring.arcs.at(-1)?.end ?? 0) / turn - 1;
-  const arcs = ring.arcs.map((arc) => {
-    const end = arc.end / turn;
-    const path = svg("path", { class: `arc ${color(arc.owner)}`,
-      d: `M${at(before, 88)}A88 88 0 ${end - before > 0.5 ? 1 : 0} 1 ${at(end - 1e-6, 88)}` },
-    svg("title", {}, `${arc.owner ?? "nobody"} ${arc.label}`));
-    before = end;
-    return path;
-  });
-  // Not everyone can distinguish colors, so arcs that are large enough are labeled with their owner.
-  let start = 0;
-  const names = ring.arcs.map((arc) => {
-    const [begin, end] = [start, arc.end / turn];
-    start = end;
-    const owner = arc.owner ?? "";
-    if (end - begin < 0.012 * (owner.length + 1) || owner.length > 8) return undefined;
-    const [x, y] = at((begin + end) / 2, 72).split(" ");
-    return svg("text", { x, y, dy: "0.35em", class: "owner" }, owner);
-  }).filter((each) => each !== undefined);
-  const keys = ring.keys.slice(0, 200).map((key) => {
-    const [x, y] = at(key.at / turn, 104).split(" ");
-    return svg("circle", { cx: x, cy: y, r: 2.6, class: `key ${color(key.owner)}` }, svg("title", {}, `${key.name}: ${key.owner ?? "nobody"}`));
-  });
-  const total = ring.loads.reduce((sum, load) => sum + load.keys, 0);
-  return el("div", { class: "ring" },
-    svg("svg", { viewBox: "-112 -112 224 224", role: "img", "aria-label": ring.about, tabindex: 0,
-      "data-explain": `${meaningOf("ring")} The dots are keys, each at its hash.\nHash: ${meaningOf("hash")}` }, ...arcs, ...names, ...keys,
-      svg("text", { class: "change", dy: "0.35em" }, ring.change)),
-    el("ul", {}, ...owners.map((owner) => {
-      const load = ring.loads.find((each) => each.node === owner)?.keys;
-      const share = load === undefined || total === 0 ? "" : ` ${Math.round((100 * load) / total)} % of keys`;
-      return el("li", { class: color(owner) }, (owner || "nobody") + share);
-    }), el("li", { class: "about" }, ring.about)));
+/** `now` is the time on the clock, which may be after the moment's event. */
+export function drawPanels({ header, words }: Run, moment: Moment, now: number): void {
+  const panels = [logPanel(header, moment, words), standingPanel(header, moment, now), moment.ring && ringPanel(header, moment.ring)];
+  refill(byId("panels"), panels.map((panel) => panel && card("", panel)));
+  // The newest entries are to the right.
+  for (const table of byId("panels").querySelectorAll(".scroll")) table.scrollLeft = table.scrollWidth;
 }
 
 const statusLabels: Record<string, string> = { held: "passed", "left out": "skipped" };

@@ -79,7 +79,7 @@ export class Player {
         this.wanted = undefined;
         let moment = await run.core.moment(run.id, next);
         if (run !== this.run) continue;
-        let now = "ns" in next ? Math.max(moment.ns, Math.min(next.ns, moment.next ?? Infinity)) : moment.ns;
+        let now = "ns" in next ? Math.max(moment.ns, Math.min(next.ns, moment.next ?? moment.ns)) : moment.ns;
         const bar = this.events.bar();
         if (bar !== undefined && (moment.stop > bar.stop || now > bar.ns)) {
           this.play(false);

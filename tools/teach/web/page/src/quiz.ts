@@ -21,13 +21,26 @@ export function isAboutNow(question: Decided): boolean {
   return order(judgedAt(question), askedAt(question)) <= 0;
 }
 
+/** How far a student has come. */
+export interface QuizProgress {
+  seen: Point & { event: number };
+  answers: Map<number, number>;
+}
+
 export class Quiz {
   /** The furthest point shown so far. Going back does not reduce it. */
-  seen = { stop: -1, ns: 0, event: 0 };
+  seen: QuizProgress["seen"];
   /** The chosen option, by question index. */
-  private readonly answers = new Map<number, number>();
+  private readonly answers: QuizProgress["answers"];
 
-  constructor(readonly run: Run, readonly lesson: Lesson) {}
+  constructor(readonly run: Run, readonly lesson: Lesson, earlier?: QuizProgress) {
+    this.seen = earlier?.seen ?? { stop: -1, ns: 0, event: 0 };
+    this.answers = new Map(earlier?.answers);
+  }
+
+  get progress(): QuizProgress {
+    return { seen: this.seen, answers: this.answers };
+  }
 
   /** Whether the run has been simulated far enough to know its questions. */
   get ready(): boolean {

@@ -1,6 +1,6 @@
 // A run that the page has open, and what is known of it so far.
 import type { Core, Recipe } from "./core.ts";
-import type { Ending, Mark, Opened, Question } from "./contract.ts";
+import type { BugSearch, Ending, Mark, Opened, Question } from "./contract.ts";
 import { pieces } from "./opening.ts";
 import { Words } from "./words.ts";
 
@@ -62,6 +62,11 @@ export class Run {
       events = pieces.next;
       told();
     }
+  }
+
+  /** Tries one more run with this one's seeded bugs. */
+  findBug(): Promise<BugSearch> {
+    return this.core.findBug(this.id, mostEvents);
   }
 
   /** Allows a suspended run to continue. */

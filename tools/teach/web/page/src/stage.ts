@@ -42,6 +42,12 @@ function boxOf(text: string, x: number, baseline: number, size: number): Box {
 
 const overlap = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
+const onEnter = (act: () => void) => (event: KeyboardEvent): void => {
+  if (event.key !== "Enter") return;
+  event.preventDefault();  // or it would also press the menu's first button
+  act();
+};
+
 const arc = "The gray arc shows the node's next timer. When the arc runs out, the timer fires.";
 const mostLabels = 14;
 const glyphs: Record<NodeShown["status"], string> = { up: "", paused: "II", crashed: "✕", halted: "■" };
@@ -88,12 +94,7 @@ export class Stage {
     const group = svg("g", {
       class: `node ${kind === "server" ? "server" : "other"}`, transform: `translate(${x} ${y})`, tabindex: 0, role: "button",
       click: (event: MouseEvent) => { if (event.target !== role && event.target !== reach) this.events.onNode?.(index, group); },
-      keydown: (event: KeyboardEvent) => {
-        if (event.key !== "Enter" && event.key !== " ") return;
-        event.preventDefault();
-        event.stopPropagation();
-        this.events.onNode?.(index, group);
-      },
+      keydown: onEnter(() => this.events.onNode?.(index, group)),
     }, halo, timer, reach, shape, svg("text", { class: "name", dy: "0.35em", "font-size": Math.max(7, Math.min(17, size * 0.6)) }, name), role);
     return { group, shape, role, timer, reach };
   }
@@ -179,12 +180,7 @@ export class Stage {
       class: `message family${message.family % 5}${message.reply ? " reply" : ""}`, tabindex: 0, role: "button",
       "aria-label": `${message.type} from ${this.header.nodes[message.from]?.name} to ${this.header.nodes[message.to]?.name}`,
       click: () => this.events.onMessage?.(parts.message, group),
-      keydown: (event: KeyboardEvent) => {
-        if (event.key !== "Enter" && event.key !== " ") return;
-        event.preventDefault();
-        event.stopPropagation();
-        this.events.onMessage?.(parts.message, group);
-      },
+      keydown: onEnter(() => this.events.onMessage?.(parts.message, group)),
     }, svg("circle", { r: 17, class: "touch" }), dot, svg("path", { d: "M-8 -8L8 8M-8 8L8 -8", class: "cross" }), label, svg("title", {}, `${message.type}: ${message.label}`));
     const parts = { group, label, message };
     this.flying.append(group);
@@ -214,7 +210,7 @@ export class Stage {
       // Both directions of a link have a lane of their own.
       const [x, y] = [from.x + dx * way - dy * 8, from.y + dy * way + dx * 8];
       group.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
-      label.style.opacity = "0";
+      label.classList.remove("placed");
       if (!stopped) labels.push({ label, x, y });
     }
     this.placeLabels(labels);
@@ -228,7 +224,7 @@ export class Stage {
     for (const { label, x, y } of labels) {
       const box = boxOf(label.textContent ?? "", x, y - 11, size);
       if (taken.some((other) => overlap(box, other))) continue;
-      label.style.opacity = "1";
+      label.classList.add("placed");
       taken.push(box);
     }
   }
