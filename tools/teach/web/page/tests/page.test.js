@@ -1,13 +1,9 @@
 // Tests the main paths through the page, as a user would take them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { deflateRawSync } from "node:zlib";
-import { launch, moment, moved, open } from "./browser.js";
-
-/** Encodes a scenario for a URL. */
-const packed = (scenario) => deflateRawSync(JSON.stringify(scenario)).toString("base64url");
+import { launch, moment, moved, open, packed, program } from "./browser.js";
 
 let browser;
 before(async () => { browser = await launch(); });
@@ -154,8 +150,8 @@ test("a lost vote is a change that can be saved, and runs elsewhere to the same 
   await tab.keyboard.press("End");
   await tab.waitForSelector(".card.held");
   const { digest } = await moment(tab);
-  if (existsSync("build/tools/orrery")) {
-    const report = JSON.parse(execFileSync("build/tools/orrery", ["run", "-", "--json"], { input: readFileSync(file), encoding: "utf8" }));
+  if (program !== undefined) {
+    const report = JSON.parse(execFileSync(program, ["run", "-", "--json"], { input: readFileSync(file), encoding: "utf8" }));
     assert.equal(report.results[0].digest, digest);
   }
   await close();
@@ -248,7 +244,7 @@ test("a phone shows both runs, and what can be done next, above the controls", a
   const cut = await tab.evaluate(() => { const about = document.getElementById("about"); return about.scrollHeight > about.clientHeight + 1; });
   assert.equal(cut, false, "the description is cut off");
   const covered = await tab.evaluate(() => {
-    const boxes = [...document.querySelectorAll(".message text")].filter((text) => text.style.opacity !== "0").map((text) => text.getBoundingClientRect());
+    const boxes = [...document.querySelectorAll(".message text.placed")].map((text) => text.getBoundingClientRect());
     const others = [...document.querySelectorAll(".node .body, .node .role")].map((each) => each.getBoundingClientRect());
     const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     return boxes.filter((box, index) => [...boxes.slice(0, index), ...others].some((other) => overlap(box, other))).length;
