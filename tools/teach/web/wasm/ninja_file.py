@@ -45,7 +45,7 @@ UNITS = {
 # These need processes, signals or hosted libraries, or are native commands. tools/cli/wasm replaces what is called.
 LEFT_OUT = [*below("algorithms/guest", "canonical_* memcached_* opendht_* shared_library turn"),
             *below("tools/check", "commands/cmd_check commands/history_report *picture *_report second_opinion"),
-            *below("tools/base", "console/interrupt input/name_list input/node_forms input/nodes input/table input/yaml"),
+            "tools/base/console/interrupt", *below("tools/base/input", "name_list node_forms nodes table yaml"),
             *below("tools/engine/executor", "captured_output child* crash_stack outlive process_pair supervision"),
             *below("tools/engine/executor", "supervised_search worker_pool")]
 # Library -> its sources in LIBRARIES, without `.c`, and its flags. Lua is C++, so that its errors are exceptions.
