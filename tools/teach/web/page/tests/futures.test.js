@@ -14,6 +14,7 @@ test("the futures of a moment are counted, and the bad one is shown", async () =
     await wrong.tab.waitForSelector(".futures >> text=4 steps from here");
     await wrong.tab.click("text=Show the counterexample");
     await wrong.tab.waitForSelector("h1 >> text=Counterexample from");
+    await wrong.tab.waitForURL(/#text=/);
     await wrong.tab.keyboard.press("End");
     await wrong.tab.waitForSelector(".broken >> text=the server's vote changed from");
     assert.deepEqual([...right.troubles, ...wrong.troubles], []);

@@ -189,7 +189,7 @@ test("everything can be done by keyboard", async () => {
   await tab.keyboard.press("Enter");
   await moved(tab, start);
   await tab.waitForSelector(".node.crashed");
-  await tab.waitForFunction(() => document.activeElement.textContent.includes("See what happens"));
+  await tab.waitForFunction(() => document.activeElement.matches(".card.change .main"));
   await tab.keyboard.press("Enter");
   await tab.waitForSelector(".card.change dl");
   assert.match(await focused(), /^Why/);

@@ -20,7 +20,7 @@ export async function click(tab, selector, text = "", count = 1) {
   let before;
   const { x, y } = await until(`${selector} with "${text}"`, async () => {
     const middle = await tab.$$eval(selector, (all, index) => {
-      all[index]?.scrollIntoView({ block: "nearest", behavior: "instant" });
+      all[index]?.scrollIntoView({ block: "center", behavior: "instant" });
       const box = all[index]?.getBoundingClientRect();
       return box?.width > 0 && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     }, await indexOf(tab, selector, text));

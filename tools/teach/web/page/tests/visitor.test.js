@@ -175,8 +175,9 @@ test("only what opens is offered, and exercises without what they come to", asyn
   await tab.click(".onward >> text=Go to the next question");
   await tab.locator(".asking", { hasText: ask[0].question }).waitFor();
   await tab.waitForURL(/#lesson=/);
+  await tab.waitForFunction(() => globalThis.history.state.progress.seen.ns === Number(document.querySelector(".band").ariaValueNow));
   await tab.reload();
-  await tab.waitForSelector(".onward");
+  await tab.locator(".asking", { hasText: ask[0].question }).waitFor();
   await tab.click("#stop-predicting");
   await tab.locator("#about", { hasText: about }).waitFor();
   await close();
@@ -191,10 +192,10 @@ test("no control goes past a question, and no menu opens while it is asked", asy
   for (const control of ["#forward", "#play"]) await tab.click(control);
   await tab.click(".band", { position: { x: 1300, y: 20 } });
   for (const key of ["End", "ArrowRight"]) await tab.keyboard.press(key);
-  await tab.click(".node:has-text('n1')");
-  await tab.waitForSelector("#menu >> text=Answer the question first");
   await tab.keyboard.press("ArrowLeft");
   await tab.waitForSelector(`#digest:has-text('event ${asked.event - 1} ')`);
   assert.equal(await tab.locator(".asking").count(), 1, "the question stays while one looks back");
+  await tab.click(".node:has-text('n1')");
+  await tab.waitForSelector("#menu >> text=Answer the question first");
   await close();
 });
