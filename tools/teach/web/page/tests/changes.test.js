@@ -1,12 +1,11 @@
 // Tests what a user does to a run: injecting faults, enabling seeded bugs, asking why it failed, and saving it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { launch, moment, open, program, until } from "./browser.js";
 import { click, enter, goTo, inject, see, seeHash, seeNo, texts } from "./user.js";
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 const leaderCrash = "#scenario=raft/leader-crash";

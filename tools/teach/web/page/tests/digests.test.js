@@ -1,7 +1,7 @@
 // Checks that runs in the browser match the native program bit for bit, using tests/golden/digests.txt.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { launch, open, ownCore } from "./browser.js";
 
 const mostEvents = process.env.ALL === "1" ? 200_000 : 3_000;
@@ -20,8 +20,7 @@ function golden() {
   return [...runs.values()].filter((run) => run.events < mostEvents);
 }
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 test("digests in the browser equal the golden ones", { timeout: 3_600_000 }, async () => {

@@ -1,11 +1,10 @@
 // Tests that a click or a key does what the user aimed at, and that the panels show what the clock says.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { launch, open } from "./browser.js";
 import { click, enter, goTo, inject, see, seeNo, texts } from "./user.js";
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 test("Space plays and pauses wherever the focus is", async () => {

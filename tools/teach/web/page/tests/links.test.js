@@ -6,13 +6,12 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { launch, moment, open, packed, page } from "./browser.js";
 import { click, goTo, inject, see, seeHash, seeNo } from "./user.js";
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 const gcPause = JSON.parse(readFileSync("scenarios/locking/gc-pause.json", "utf8"));

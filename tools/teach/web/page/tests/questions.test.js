@@ -1,11 +1,10 @@
 // Answers every question in every variant of every lesson, as a student would. A second core computes the expected
 // questions and answers. ALL=1 tests every sweep point instead of the first; LESSONS is a pattern for lesson names.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { launch, open, ownCore } from "./browser.js";
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 /** Runs in the page. Returns the file's runs that have questions, each with the text that must not be revealed. */

@@ -2,11 +2,10 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { launch, moment, open, page } from "./browser.js";
 
-let browser;
-before(async () => { browser = await launch(); });
+const browser = await launch();
 after(() => browser.close());
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
