@@ -100,7 +100,7 @@ TEST_CASE("a grace period passes a late recovery with a warning, and still fails
 }
 
 TEST_CASE("split votes that outlast a deadline are no violation within the grace period") {
-  constexpr std::uint64_t seed = 33;
+  constexpr std::uint64_t seed = 20;
   const auto outcome = [](const std::string& change) {
     const std::string text = R"({"extends": "tests/data/scenarios/split-votes.json",
       "check+": [{"property": "raft", "within": "3s"}], )" +

@@ -83,7 +83,8 @@ TEST_CASE("a storyboard of a split vote shows the timers, the tie and the winner
   CHECK(written(tie, "2 votes") == 2);
   CHECK(occurrences(tie.alt, ": vote T1.") == 2);
   CHECK(occurrences(tie.alt, ": no vote T1.") == 4);
-  for (const char* label : {"vote T1", "no vote T1"}) CHECK(written(tie, label) == 1);  // equal arrows share it
+  CHECK(written(tie, "vote T1") == 2);  // votes and refusals look alike, so each has its label
+  CHECK(written(tie, "no vote T1") == 4);
   CHECK(written(frame_with(frames, "S1 is leader in term 2"), "leader T2") == 1);
 }
 

@@ -12,7 +12,7 @@ namespace orrery::diagrams {
 /// The first request of each type from this node that has a duration in it, such as that of a lease or a session.
 [[nodiscard]] EventSet time_limits_of(const EventGraph& graph, Index node);
 
-/// "leader commit 2": those of the fields that the event has and its label omits. They are JSON pointers.
+/// As in "index 2": those of the fields that the event has and its label omits. They are JSON pointers.
 [[nodiscard]] std::string tested_fields(const EventGraph& graph, Index event, const std::set<std::string>& fields);
 
 /// "serial 2, after fsync", for those of the `shown` events that have something to add. All events of a type get the
