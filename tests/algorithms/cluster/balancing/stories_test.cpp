@@ -139,10 +139,9 @@ TEST_CASE("an attempt may time out early if the balancer's clock jumps") {
 }
 
 TEST_CASE("a flood is named although more of another message was sent before it") {
-  const sim::RunResult result =
-      sim::run(story(R"("workload": [{"kind": "requests", "clients": 2, "rate": "20/s"}],
+  const sim::RunResult result = sim::run(story(R"("workload": [{"kind": "requests", "clients": 2, "rate": "20/s"}],
       "faults": [{"at": "3s", "crash": "b1", "lose": "nothing"}], "mutants": ["cluster.failed_check_repeated"])"),
-               1);
+                                         1);
   REQUIRE(result.violation);
   CHECK(result.violation->evidence.contains("Check floods the network"));
 }
