@@ -38,9 +38,9 @@ class ReplicationChecker {
     LogIndex sent{};          ///< the last entry of the last request that had any
     ReplicaId replica{};      ///< of the last reply
     std::uint8_t resends_left = resends_per_loss;
-    bool has_lost_disk = false;  ///< several replicas have replied
+    bool has_lost_disk = false;                  ///< several replicas have replied
     std::pair<LogIndex, std::uint64_t> chunk{};  ///< the snapshot and the offset that were last sent
-    ReplicaId checked{};         ///< the last replica whose first reply was checked
+    ReplicaId checked{};                         ///< the last replica whose first reply was checked
   };
 
   /// By the follower's rank.
